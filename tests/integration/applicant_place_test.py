@@ -141,8 +141,8 @@ def check_raters_switch(office):
 
 def check_raters_role(office, ada):
     def correct(name, **fields):
-        form = sees(ada.get(ada.url + "/raters").follow(f"Correct the role: {name}"), "their saved answers stay")
-        sees(form.submit("Ask this rater", role="RATER_TEACHER", **fields))
+        form = sees(ada.get(ada.url + "/raters").follow(f"Correct the role: {name}"), "Correct a request", "their saved answers stay")
+        sees(form.submit("Save the correction", role="RATER_TEACHER", **fields), "Your correction is saved")
         return wait_until("the new role", lambda: [letter for letter in office.letters(name, "") if letter.subject.startswith("Correc")])[0]
 
     link = re.findall(r"/rate/\S+", correct("Rae Rater").text)[-1]

@@ -14,24 +14,12 @@ from applications_house import MASS, VIRGINIA
 from owners import Owners
 from renewal_office import figures_of, sees
 from golden_house import golden_house
+from review_scenes import REASON, decide, outside
 from uploads import MOST, pdf, stored, upload
 
 LIST = f"/staff/{MASS}/applications"
 WORDS = "Please name <b>one</b> more colleague, such as Zephyrine."
 REMARK = "Often late, and slow to call parents back."
-REASON = "Quillfeather raised a doubt."
-
-
-def outside(house, case):
-    """All that a portal, the applicant, and the public can know."""
-    house.system.wait_quiet()
-    return (house.read(case), house.office.told(f"application/{case.id}"), house.letters(case.email),
-            case.name in house.system.doors.registry_names(case.association))
-
-
-def decide(member, case, decision, **fields):
-    check = member.get(case.url + "/decision").submit("Continue", decision=decision, reason=REASON, **fields)
-    return sees(check, "Check before it counts")
 
 
 def a_decision_is_held_undone_and_corrected(house, robin):
@@ -469,72 +457,6 @@ def documents(house, robin):
     staff_keep_documents(house, robin, cases[1])
 
 
-def a_coordinator_undoes_the_reviewers_approval(house):
-    case = house.submitted("Pat Placeholder", VIRGINIA)
-    vale = house.workspace.add("coordinator", VIRGINIA, name="Val Sample")
-    first, last = (house.workspace.add("reviewer", VIRGINIA, name=name) for name in ("Ash Template", "Elm Specimen"))
-    vale.get(case.url + "/reviewers").submit("Assign", reviewer=[first.person, last.person])
-    first.get(case.review_url).submit("Send my review", decision="approve", why="Fine, says Ash.")
-    before = outside(house, case)
-    held = last.get(case.review_url).submit("Send my review", decision="approve", why="Fine, says Elm.")
-    house.pass_time("20m")
-    today = sees(vale.get(f"/staff/{VIRGINIA}/today"), "can still be undone", "Approve. It goes out at")
-    pat = house.workspace.add("coordinator", VIRGINIA, name=case.name, email=case.email)
-    assert "can still be undone" not in pat.get(today.path).text
-    sees(sees(today.follow(case.name), "Elm Specimen recorded: Approve").submit("Undo"), "Undone.", "Fine, says Elm.")
-    sees(held.submit("Undo"), "A coordinator undid the reviewers' decision", status=422)
-    house.pass_time()
-    assert house.read(case)["state"] == "under-review" and outside(house, case)[1:] == before[1:]
-    sees(first.get(case.review_url), "A coordinator undid the reviewers' decision")
-    sees(vale.get(f"/staff/{VIRGINIA}/today"), "Pat Placeholder waits for your decision")
-    decide(vale, case, "more", words="Please send the titles.").submit("Record it")
-    assert "can still be undone" not in vale.get(today.path).text
-    house.pass_time()
-    house.letter(case.email, "Please send the titles.")
-
-
-def a_coordinator_corrects_the_reviewers_approval(house):
-    case = house.submitted("Ira Placeholder", VIRGINIA)
-    vale = house.workspace.add("coordinator", VIRGINIA, name="Vic Sample")
-    rater = house.workspace.add("coordinator", VIRGINIA, name=case.raters[0].name, email=case.raters[0].email)
-    reviewers = [house.workspace.add("reviewer", VIRGINIA, name=name) for name in ("Oak Template", "Yew Specimen")]
-    vale.get(case.url + "/reviewers").submit("Assign", reviewer=[one.person for one in reviewers])
-    for one in reviewers:
-        one.get(case.review_url).submit("Send my review", decision="approve")
-    house.pass_time()
-    house.letter(case.email, "Congratulations")
-    asked = len(house.letters(reviewers[0].email))
-    sees(rater.get(case.url + "/correction"), "waits for a coordinator's decision", "should be theirs").submit("Take it back", reason="A slip.")
-    house.pass_time()
-    house.letter(case.email, "Please disregard")
-    sees(reviewers[0].get(case.review_url), "A coordinator undid the reviewers' decision", "stays as advice")
-    sees(vale.get(f"/staff/{VIRGINIA}/today"), "Ira Placeholder waits for your decision")
-    sees(vale.get(case.url + "/decision"), "Oak Template advises: Approve")
-    sees(decide(rater, case, "defer", words="Not yet.").submit("Record it"), "cannot decide in place of the reviewers", status=422)
-    decide(vale, case, "more", words="Please send the dates.").submit("Record it")
-    house.pass_time()
-    house.letter(case.email, "Please send the dates.")
-    assert len(house.letters(reviewers[0].email)) == asked
-
-
-def a_reviewer_who_knows_the_applicant_stays_marked(house):
-    case, stranger = (house.submitted(name, VIRGINIA) for name in ("Jo Placeholder", "Lou Placeholder"))
-    vale = house.workspace.add("coordinator", VIRGINIA, name="Viv Sample")
-    fir = house.workspace.add("reviewer", VIRGINIA, name="Fir Template")
-    also = house.workspace.add("reviewer", VIRGINIA, name=vale.name, email=vale.email)
-    vale.get(case.url + "/reviewers").submit("Assign", reviewer=[fir.person, also.person])
-    fir.get(case.review_url).submit("Hand the file back")
-    page = sees(vale.get(case.url + "/reviewers").submit("Unassign"), "Fir Template knows the applicant")
-    assert "Viv Sample knows" not in page.text, "whoever unassigns herself need not know the applicant"
-    house.office.tell(case.event("application.withdrawn", {"reason": "other"}))
-    house.office.tell(case.event("application.registered", {"association": VIRGINIA, "personId": case.person, "category": "FA", "ageLine": "IMH",
-                                                            "registeredOn": house.office.day()}, "application/jo-again"))
-    check = vale.post(f"/staff/{VIRGINIA}/applications-chosen", act="assign", file=["jo-again", stranger.id], reviewer=fir.person)
-    sees(check, "1 of 2 can go to Fir Template", "handed back another application of theirs")
-    copy = vale.get(f"/staff/{VIRGINIA}/people/{case.person}").follow("Download what we hold").follow("JSON")
-    assert case.id in copy.html and not re.search(r"Fir Template|knows|[Hh]anded", copy.html + str(house.read(case)))
-
-
 def words_are_stored_sealed(house):
     for path in pathlib.Path(house.system.state).rglob("*"):
         content = path.read_bytes() if path.is_file() else b""
@@ -559,9 +481,6 @@ def main():
         house.play(a_request_that_reached_no_one, house, robin)
         house.play(an_expiry_is_told_before_and_after, house, robin)
         house.play(documents, house, robin)
-        house.play(a_coordinator_undoes_the_reviewers_approval, house)
-        house.play(a_coordinator_corrects_the_reviewers_approval, house)
-        house.play(a_reviewer_who_knows_the_applicant_stays_marked, house)
         house.play(words_are_stored_sealed, house)
 
 

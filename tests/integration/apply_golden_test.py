@@ -107,7 +107,7 @@ def raters_stay_unseen(house, ada, robin):
     refused(ada.name_rater("Someone Else", "ADA+other@home.example"), "your own address")
     refused(ada.name_rater("Ada Example", "second@home.example"), "your own name")
     page = sees(ada.name_rater(*RATERS[0][:1], "gone@work.example", RATERS[0][2]), "did not arrive")
-    sees(page.follow("Correct the address").submit("Ask this rater", email=RATERS[0][1]), RATERS[0][1])
+    sees(page.follow("Correct the address").submit("Save the correction", email=RATERS[0][1]), RATERS[0][1])
     page = sees(ada.name_rater("Patricia Placeholder", known.email, RATERS[1][2]), "Patricia Placeholder")
     assert "Quince" not in page.text and known.person not in page.html, "the record stays unseen"
     sees(robin.get(ada.staff_url), "Patricia Quince Placeholder, rater")

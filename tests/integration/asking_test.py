@@ -1,11 +1,12 @@
 #!/usr/bin/python3
 """An applicant asks her advisor and the coordinator, is told her best period, and has less to do.  Words reach only those
-whom their form names."""
+whom their form names.  The scenes of review_scenes.py then use the same installation."""
 import datetime
 import io
 import re
 
 import openpyxl
+import review_scenes
 from applicant import Applicant
 from applications_house import MASS, VIRGINIA, applications_house
 from own_pages import switch_on_own_pages
@@ -301,6 +302,7 @@ def main():
                       check_an_answer_settles_no_unread_question, check_words_reach_only_their_readers,
                       check_a_question_outlasts_the_approval, check_no_one_waits_for_a_transcript_that_was_never_sent):
             check(scene)
+        review_scenes.run(house)
 
 
 if __name__ == "__main__":

@@ -308,7 +308,7 @@ def leaving_a_split_settles_nothing(house):
         assert send(house, case, "reviewer.assigned", reviewerId=twin) == reason, "the same person under another ID"
     for reviewer in ada, cy:
         reviewer.get(case.review_url).submit("Send my review", decision="approve")
-    sees(bo.get(case.review_url).submit("Hand the file back"), "back with the coordinator")
+    sees(bo.get(case.review_url).submit("Hand the file back"), "You are off this file")
     sees(coordinator.get(case.url), "It needs a decision")
     assert send(house, case, "rsc.added", entryId="late", providerId="cy", hoursHundredths=100, fromOn="2020-01-06", untilOn="2020-02-03") == "applied"
     house.until("his approval to stop counting", lambda: "Cy Thirdly was taken off the file" in coordinator.get(case.url).text)

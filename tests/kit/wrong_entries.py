@@ -4,9 +4,9 @@ MassAIMH needs the applicants' own pages, and drafts that last DRAFT_DAYS."""
 import datetime
 
 from applicant import Applicant
-from applications_house import MASS
+from applications_house import MASS, VIRGINIA
 from renewal_office import sees
-from story import answer_form
+from story import answer_form, application
 
 DRAFT_DAYS, BEFORE_THE_EXAM = 3650, "2026-12-31"  # Mental Health Specialists who registered later take the exam.
 WHY = {"reason": "A slip."}
@@ -72,11 +72,19 @@ def the_day_is_corrected(house, robin):
     form, was = robin.get(case.url + "/enter").follow("Correct the category, day"), house.read(case)["registeredOn"]
     sees(form.submit("Save", category="FS-IMH", untilOn=office.day(-9), **WHY), "A rater has already answered", status=422)
     asked = sees(form.submit("Save", untilOn=office.day(-9), **WHY), "What this day changes", status=422)
+    assert "with these changes" in asked.text, "the last day to submit moves"
     assert house.read(case)["registeredOn"] == was
-    sees(agrees(asked, "Save"), "Before, it was")
+    day = office.today() - datetime.timedelta(9)
+    sees(agrees(asked, "Save"), f"It now counts from {day:%B} {day.day}, {day.year}. Before, it was")
     office.tell(again := office.event("application.registered", subject, **registration))
     assert house.read(case)["registeredOn"] == office.day(-9) and not office.answer(again).startswith("refused")
     assert office.told(subject, "application.corrected")[-1]["type"] == "org.endorse.application.registered.v1"
+
+    lasting = house.draft("Vera Dated", VIRGINIA)
+    form = house.workspace.add("coordinator", VIRGINIA, name="Val Dated").get(lasting.url + "/do/category")
+    asked = sees(form.submit("Save", untilOn=office.day(-9), **WHY), "This day changes nothing else", status=422)
+    assert "with these changes" not in asked.text
+    sees(agrees(asked, "Save"), "It now counts from")
 
     sees(robin.get(f"/staff/{MASS}/more/fees/change").submit("Save", **WHY, **{"from": office.day(1), "fee-1-0": "60"}))
     house.pass_time("2d")
@@ -114,7 +122,17 @@ def the_wrong_person_is_withdrawn(house, robin):
     assert "Rita" not in withdrawal + receipt
 
 
+def the_coordinator_corrects_a_role_after_the_answer(house, robin):
+    one, hint = applies(house, "Rhea Roled"), "the coordinator can correct it"
+    page = one.get(one.url + "/rater").submit("Ask this rater", name="Roy Roled", email="roy@work.example", role="RATER_TEACHER", waived="yes")
+    assert hint not in page.text
+    answer_form(house.link_of("roy@work.example"), application(1, "portal").raters[0])
+    house.system.wait_quiet()
+    sees(one.get(one.url + "/raters"), hint)
+
+
 def run(house, robin):
-    for scene in a_slip_emails_no_applicant, the_wrong_person_is_withdrawn, the_day_is_corrected:
+    for scene in (a_slip_emails_no_applicant, the_wrong_person_is_withdrawn, the_coordinator_corrects_a_role_after_the_answer,
+                  the_day_is_corrected):
         robin.sign_in()
         scene(house, robin)

@@ -122,6 +122,9 @@ void apply_raters(struct page *page)
         apply_done(&visit, "/raters", reminds ? TEXT_RATER_REMINDED : TEXT_WAIVER_SAVED);
     if (!page->web.is_post && wf_flag_in(visit.model, "awaits_rating"))
         wf_put_text(visit.model, "mail_delay", page_mail_letter_delay(page, "rating-request"));
+    wf_put_flag(
+        visit.model, "has_rating",
+        ANY_IN(one, json_object_get(visit.model, "raters"), wf_flag_in(one, "has_answered")));
     apply_show(&visit, "apply_raters.html", TEXT_TASK_RATERS);
 }
 
@@ -245,6 +248,7 @@ void apply_rater(struct page *page)
         return;
     const json_t *replaced = rater_of(&visit, page_field(page, "item"));
     bool is_erased = wf_flag_in(replaced, "is_erased");
+    bool is_correction = replaced && !is_erased && page_field(page, "correct")[0];
     if (page->web.is_post && is_repeat(&visit, replaced)) {
         apply_done(&visit, "/raters", TEXT_ASKED_BEFORE);
     } else if (page_field(page, "item")[0] && (!replaced || wf_flag_in(replaced, "has_answered"))) {
@@ -253,8 +257,9 @@ void apply_rater(struct page *page)
         if (name_rater(&visit, replaced))
             apply_done(&visit, "/raters",
                        wf_flag_in(visit.model, "lacks_rating_form") ? TEXT_RATER_SAVED_FOR_LATER
+                       : is_correction                              ? TEXT_RATER_CORRECTED
                                                                     : TEXT_RATER_ASKED);
-    } else if (replaced && !is_erased && page_field(page, "correct")[0]) {
+    } else if (is_correction) {
         apply_fill(page, "name", wf_text_in(replaced, "rater"));
         apply_fill(page, "email", wf_text_in(replaced, "address"));
         apply_fill(page, "role", wf_text_in(replaced, "role"));
@@ -263,9 +268,10 @@ void apply_rater(struct page *page)
     }
     apply_fill(page, "language", wf_language_known(page->web.locale));
     wf_put_text(visit.model, "replaced", is_erased ? "" : wf_text_in(replaced, "rater"));
-    bool corrects = wf_flag_in(replaced, "can_correct") && page_field(page, "correct")[0];
+    bool corrects = is_correction && wf_flag_in(replaced, "can_correct");
+    wf_put_flag(visit.model, "is_correction", is_correction);
     wf_put_flag(visit.model, "corrects", corrects);
     wf_put_flag(visit.model, "has_own_language", corrects && !wf_text_in(replaced, "language")[0]);
     wf_put(visit.model, "roles", apply_choices(&visit, "role"));
-    apply_show(&visit, "apply_rater.html", TEXT_NAME_RATER);
+    apply_show(&visit, "apply_rater.html", is_correction ? TEXT_CORRECT_REQUEST : TEXT_NAME_RATER);
 }

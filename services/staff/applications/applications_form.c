@@ -666,8 +666,10 @@ static bool check_new_day(struct staff_form *form, const json_t *data)
                      terms_in_words(form, after), "has_surplus",
                      wf_number_in(before, "surplus") > 0 || wf_number_in(after, "surplus") > 0));
     g_autofree char *terms = json_dumps(after, JSON_SORT_KEYS);
+    bool is_same = json_equal(before, after);
     page_ask_sure(page, "changes", page_format(page, "%s/%u", day, g_str_hash(terms)),
-                  TEXT_NEW_DAY_ASK, TEXT_NEW_DAY_YES);
+                  is_same ? TEXT_SAME_TERMS_ASK : TEXT_NEW_DAY_ASK,
+                  is_same ? TEXT_SAME_TERMS_YES : TEXT_NEW_DAY_YES);
     return !page_has_problems(page);
 }
 
@@ -735,10 +737,14 @@ static const char *result_of(const struct staff_form *form)
 {
     const json_t *facts = form->facts;
     const char *done = page_format_text(form->page, TEXT_DONE, {"what", form->row->did});
-    wf_date arrived = WF_NO_DATE;
+    wf_date arrived = WF_NO_DATE, corrected = WF_NO_DATE;
     /* Whoever wants to change a correction back needs what it replaced. */
     if (form->has_changed && staff_form_is(form, "category")) {
         (void)wf_date_parse(wf_text_in(facts, "entered_arrival"), &arrived);
+        (void)wf_date_parse(wf_text_in(json_array_get(form->acts, 0), "untilOn"), &corrected);
+        if (corrected != WF_NO_DATE && corrected != arrived)
+            done = page_format_text(form->page, TEXT_COUNTS_FROM, {"done", done},
+                                    {"date", staff_day(form->page, corrected)});
         return page_format_text(form->page,
                                 wf_text_in(facts, "entered_return")[0] ? TEXT_WAS_ENTERED_RETURN
                                                                        : TEXT_WAS_ENTERED,

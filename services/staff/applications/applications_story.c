@@ -166,6 +166,24 @@ static void add_later_letter(struct page *page, json_t *emails, const json_t *ra
         applications_add_line(page, emails, wf_number_in(letter, "requested"), text), letter);
 }
 
+/* `departures`: how each reviewer left the review that is under way, unless they are back on it.  The log is newest
+ * first, and a step that `left` a decided state began this review. */
+static void add_departures(struct page *page, json_t *file, const json_t *log)
+{
+    json_t *departures = staff_put_list(file, "departures");
+    FOR_EACH_IN (entry, log) {
+        const json_t *person = json_object_get(entry, "person");
+        if (!wf_flag_in(file, "is_in_review") || json_object_get(entry, "left"))
+            return;
+        if ((staff_is(entry, "did", "reviewer-withdrawn") ||
+             staff_is(entry, "did", "reviewer-barred")) &&
+            !staff_find(json_object_get(file, "reviews"), "reviewer_id", person) &&
+            !staff_find(departures, "person", person))
+            wf_append(departures, json_pack("{s:s s:s}", "person", wf_text_in(entry, "person"),
+                                            "text", applications_format_act(page, entry)));
+    }
+}
+
 void applications_add_story(struct page *page, json_t *file)
 {
     const json_t *answer = applications_part(page, json_pack("{s:s}", "part", "log"));
@@ -184,6 +202,7 @@ void applications_add_story(struct page *page, json_t *file)
         add_exam_news(page, story, entry);
         add_letters(page, emails, entry);
     }
+    add_departures(page, file, log);
     const json_t *receipt =
         wf_array_find(emails, "text", applications_name("letter", "application-submitted"));
     if (json_object_get(file, "submitted_on"))
