@@ -10,7 +10,7 @@ RESENT = {"again": "Send the right value", "replaces": "Send the right entry, wi
 
 def form_titles(api: Api) -> dict[str, str]:
     titles: dict[str, str] = {}
-    for area in ("applications", "people"):
+    for area in ("applications", "people", "sittings"):
         text = api.tables.text(f"services/staff/{area}/{area}_forms.def")
         forms = re.findall(rf'^FORM\("([\w-]+)", {STRING}, "(.*?)"', text, re.MULTILINE)
         undos = re.findall(r'^(?:UNDO|REMOVE)\("([\w-]+)", "(.*?)"', text, re.MULTILINE)
@@ -37,7 +37,7 @@ def as_markdown(api: Api) -> str:
     def link(event: str) -> str:
         return f"[{event}](/docs/events#{event})"
 
-    titles, lines = form_titles(api), ["| Sent by mistake | Your way back | The coordinator's |", "|---|---|---|"]
+    titles, lines = form_titles(api), ["| Sent by mistake | Your way back | In the workspace |", "|---|---|---|"]
     for name, row in read(api).items():
         if name in api.events:
             way = f"{RESENT.get(row['portal']) or link(row['portal'])}." if "portal" in row else "None."

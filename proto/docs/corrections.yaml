@@ -2,7 +2,7 @@
 # this table, and corrections_test.py takes each way.
 #
 #   portal  `again`: send the right fact.  `replaces`: the same, with that flag.  Otherwise the event that takes the fact back
-#   staff   a form of applications_forms.def or people_forms.def, or the label of another page
+#   staff   a form of applications_forms.def, people_forms.def, or the registrar's sittings_forms.def, or the label of another page
 #   note    a limit, or why a way is missing.  A portal's event needs both ways or a note, and any other a way for staff or a note
 facts:
   person.name.changed: {portal: again, staff: people/contact}
@@ -52,12 +52,12 @@ facts:
     staff: Correct the decision
     note: After the coordinator's correction, the coordinator decides, and your reviewers' decisions in that round are advice.
 
-  exam.scheduled: {portal: again, note: &office "The exam office corrects this, and the coordinator cannot."}
-  exam.part.resulted: {portal: exam.part.withdrawn, note: *office}
-  exam.essay.submitted: {portal: exam.part.withdrawn, note: *office}
-  exam.missed: {portal: exam.scheduled, note: "If it failed a part, send `exam.part.withdrawn` instead."}
-  exam.hold.changed: {portal: again, note: Only staff can release what staff hold.}
-  exam.retake.requested: {portal: again, note: *office}
+  exam.scheduled: {portal: again, staff: sittings/schedule}
+  exam.part.resulted: {portal: exam.part.withdrawn, staff: sittings/unscore}
+  exam.essay.submitted: {portal: exam.part.withdrawn, staff: sittings/unessay}
+  exam.missed: {portal: exam.scheduled, staff: sittings/schedule, note: "If it failed a part, send `exam.part.withdrawn` instead."}
+  exam.hold.changed: {portal: again, note: "The registrar holds and releases a whole sitting, and only staff can release what staff hold."}
+  exam.retake.requested: {portal: again, staff: sittings/unretake}
   exam.appeal.requested: {note: An appeal never lowers a result.}
 
   standing.imported: {portal: standing.import.withdrawn, staff: people/remove}
@@ -94,8 +94,8 @@ facts:
   endorse.renewal.audit.records.received: {staff: people/undo-records}
   endorse.renewal.notice.refused: {staff: people/undo-not-paid}
   endorse.renewal.notice.given: {note: "It counts for nothing, and the coordinator answers it."}
-  endorse.renewal.signature.accepted: {note: &signature "A new signature replaces the one that was judged."}
-  endorse.renewal.signature.refused: {note: *signature}
+  endorse.renewal.signature.accepted: {staff: people/refuse-signature}
+  endorse.renewal.signature.refused: {staff: people/accept-signature}
   endorse.rating.submitted: {staff: applications/replace-rating}
   endorse.rating.declined: {note: The rater can be named again.}
 

@@ -28,7 +28,7 @@ class House:
         self.tables, self.unsent, self.faults = Tables(pathlib.Path(ROOT)), [], []
         self.today = datetime.date(self.office.today().year + 1, 11, 2)
         self.office.advance_to(self.today - datetime.timedelta(days=2))
-        self.coordinators = {}
+        self.coordinators, self.registrar = {}, None
 
     def play(self, stories):
         """The first stage is two days early, so that the renewals of imported people are open."""
@@ -42,6 +42,7 @@ class House:
         self.office.advance_to(day)
         self.system.wait_quiet()
         self.coordinators = {code: Workspace(self.system).add("coordinator", code) for code in ASSOCIATIONS}
+        self.registrar = Workspace(self.system).add("registrar", "network")
 
 
 def take(twin, *steps):

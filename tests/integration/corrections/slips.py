@@ -75,7 +75,7 @@ PAYMENT = {"paymentId": "p", "amountMinor": 2500, "currency": "USD", "paidOn": d
 FEE = "application.fee.paid", PAYMENT | {"kind": "FEE_REGISTRATION"}
 RENEWAL_FEE = "renewal.fee.paid", PAYMENT | {"kind": "FEE_RENEWAL", "amountMinor": 4000}
 REFUND = {"paymentId": "p", "amountMinor": 1000, "refundedOn": TODAY} | WHY
-SITTING = "exam.scheduled", {"examId": "x", "sittingOn": TODAY}
+SITTING = "exam.scheduled", {"examId": "x", "sittingOn": TODAY, "form": "mentor-policy-1"}
 PART_ONE = "exam.part.resulted", {"examId": "x", "part": 1, "correct": 52, "items": 60}
 ESSAYS = "exam.essay.submitted", {"examId": "x", "form": "mentor-policy-1", "language": "en", "answers": ["I would listen.", "I would ask."]}
 RELEASE = "exam.hold.changed", {"sittingOn": TODAY}
@@ -98,6 +98,7 @@ EXAMINEE = [known("{}") + [MEMBER], [registered("MHM_P")], complete(), [SUBMITTE
 ENDORSED = [known("{}") + [MEMBER, imported(), RELEASED]]
 TWICE_ENDORSED = [known("{}") + [MEMBER, imported(), imported(MHS), RELEASED]]
 LACKS_FEE = ENDORSED + [excused("renewal-fee"), SIGNED + [FORM]]
+DOUBTED = ENDORSED + [excused(), [("renewal.ethics.attested", {"version": "unknown", "signedOn": TODAY}), SIGNED[1], FORM]]
 LACKS_FORM = ENDORSED + [excused(), SIGNED]
 
 
@@ -175,11 +176,11 @@ SLIPS = {
     "application.reviewer.assigned": Slip(UNDER_REVIEW[:-1] + [[but(ENROLLED, about="{}-w")]], but(ASSIGNED, reviewerId="{}-w"), ASSIGNED, {"reviewerId": "{}-w"}),
     "application.decision.recorded": Slip(UNDER_REVIEW, APPROVED, portal={"reviewerId": "{}-v"} | WHY),
 
-    "exam.scheduled": changed(EXAMINEE, but(SITTING, sittingOn=days(20)), sittingOn=days(30)),
+    "exam.scheduled": changed(EXAMINEE, but(SITTING, sittingOn=days(20)), {"sittingOn": days(20)}, sittingOn=days(30)),
     "exam.part.resulted": Slip(EXAMINEE + [[SITTING]], but(PART_ONE, correct=25), PART_ONE, {"examId": "x", "part": 1} | WHY,
                                shows=r"copy \"correct\": \d+"),
     "exam.essay.submitted": Slip(EXAMINEE + [[SITTING, PART_ONE]], ESSAYS, portal={"examId": "x", "part": 2} | WHY),
-    "exam.missed": Slip(EXAMINEE + [[SITTING]], ("exam.missed", {"examId": "x"} | WHY), portal=SITTING[1]),
+    "exam.missed": Slip(EXAMINEE + [[SITTING]], ("exam.missed", {"examId": "x"} | WHY), portal=SITTING[1], staff={"sittingOn": TODAY}),
     "exam.hold.changed": Slip(EXAMINEE + [[SITTING]], but(RELEASE, held=True), RELEASE, then=FAILS),
     "exam.retake.requested": Slip(EXAMINEE + [[SITTING, *FAILS]], but(RETAKE, sittingOn=days(500)), RETAKE,
                                   then=[but(SITTING, examId="y", sittingOn=RETAKE[1]["sittingOn"])]),
@@ -216,6 +217,8 @@ SLIPS = {
     "endorse.renewal.audit.ordered": Slip(ENDORSED, AUDIT),
     "endorse.renewal.audit.records.received": Slip(ENDORSED + [[AUDIT]], ("people/records", {})),
     "endorse.renewal.notice.refused": Slip(LACKS_FEE + [[say_that_she_paid]], answer_that_nothing_came),
+    "endorse.renewal.signature.accepted": Slip(DOUBTED, ("people/accept-signature", {}), ("people/refuse-signature", {}), staff={}),
+    "endorse.renewal.signature.refused": Slip(DOUBTED, ("people/refuse-signature", {}), ("people/accept-signature", {}), staff={}),
     "endorse.person.recognized": Slip(DRAFT + [[but(SUPERVISION, providerCategory="MHM_C", providerAgeLine="IMH")]], ("applications/deny", {}),
                                       shows="applications/do/confirm?person={}-r Undo your answer"),
     "endorse.rating.submitted": Slip(DRAFT + [[RATER]], rate, ("application.rater.replaced", RATER[1] | {"newRaterId": "{}-a"}), staff=IN_HER_PLACE),

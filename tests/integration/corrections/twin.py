@@ -9,7 +9,7 @@ from portals import fetch
 # These tell what happened on the way, and are no status.
 HISTORY = {"id", "credential", "number", "url", "request", "decision", "decidedOn"}
 PAST_ROWS = [{"withdrawn": True}, {"why": "rating-replaced"}, {"state": "RATING_CANCELLED"}, {"state": "RATING_COMPLETED", "countable": False}]
-TABS = {"people": [""], "applications": ["", "/enter", "/exceptions", "/raters", "/reviewers", "/do/confirm?person={}-r"]}
+TABS = {"people": [""], "sittings": [""], "applications": ["", "/enter", "/exceptions", "/raters", "/reviewers", "/do/confirm?person={}-r"]}
 
 
 class Twin:
@@ -42,6 +42,8 @@ class Twin:
     def page(self, path, at=None):
         """`path` is an area of the workspace, and perhaps one of its tabs, as in "applications/raters"."""
         at, (area, slash, tab) = at or self.association, path.partition("/")
+        if area == "sittings":
+            return self.house.registrar.get(f"/staff/network/examinees/{self.name}")
         return self.house.coordinators[at].get(f"/staff/{at}/{area}/{self.name}{slash}{self.fill(tab)}")
 
     def find(self, way, at):
