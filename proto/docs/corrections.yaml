@@ -33,8 +33,8 @@ facts:
   application.transcript.received: {staff: applications/unofficial, note: "Only staff can take back that it is official, so that a late event cannot."}
   application.ethics.signed: {staff: applications/unsign, note: &unsign "The earliest signature counts, and only staff can take it out."}
   application.agreement.signed: {staff: applications/unsign, note: *unsign}
-  application.fee.paid: {portal: application.fee.withdrawn, staff: applications/drop-fee, note: "After the approval, only staff can enter the right one."}
-  application.fee.refunded: {portal: application.fee.withdrawn, staff: applications/unrefund, note: &paid Then send the payment again.}
+  application.fee.paid: {portal: application.fee.withdrawn, staff: applications/drop-fee, note: "A withdrawal also removes the refunds, so for a bounced check add `returnedOn`. After the approval, only staff can enter the right payment."}
+  application.fee.refunded: {portal: application.fee.withdrawn, staff: applications/unrefund, note: &paid "A withdrawal removes the payment with all its refunds. Then send the payment again, and any refund that was right."}
   application.exception.granted: {portal: application.exception.withdrawn, staff: applications/unwaive}
   application.rater.named:
     portal: application.rater.replaced
@@ -63,7 +63,7 @@ facts:
   standing.imported: {portal: standing.import.withdrawn, staff: people/remove}
   standing.import.released: {portal: standing.import.withdrawn, note: "Then import the person again. Emails may have left, so staff undo the whole import too."}
   renewal.activity.added: {portal: replaces, staff: people/edit-hours}
-  renewal.fee.paid: {portal: renewal.fee.withdrawn, staff: people/undo-payment}
+  renewal.fee.paid: {portal: renewal.fee.withdrawn, staff: people/undo-payment, note: "A withdrawal also removes the refunds, so for a bounced check add `returnedOn`."}
   renewal.fee.refunded: {portal: renewal.fee.withdrawn, staff: people/undo-refund, note: *paid}
   renewal.ethics.attested: {note: &paper "If they did not sign, ask them to. Staff can remove all of a renewal that they entered from paper."}
   renewal.no-sanction.attested: {note: *paper}

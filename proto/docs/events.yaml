@@ -140,9 +140,9 @@ groups:
       brings: [application.corrected]
       example: {paymentId: payment-1, amountMinor: 1000, refundedOn: 2026-09-10, reason: Scholarship}
     application.fee.withdrawn:
-      does: Takes back a payment that was never made or that bounced. An earlier approval stands.
+      does: Takes back a payment. An earlier approval stands. For a check that bounced, send `returnedOn`. The check and its refunds then stay in the cash book, those refunds are owed too, and the applicant gets an email. Without `returnedOn`, the payment was a mistake, and is removed with its refunds. That is refused as `fee-has-refund` if staff have refunded the fee.
       brings: [application.corrected]
-      example: {paymentId: payment-1, reason: The check bounced}
+      example: {paymentId: payment-1, reason: The check bounced, returnedOn: 2026-09-15}
     application.exception.granted:
       does: Waives one requirement, or lets one entry count. Send either `requirement` or `entryId`. To confirm the category that an entry gives for its provider, send that `entryId` with the `requirement` `provider-claimed`.
       brings: [application.corrected]
@@ -292,9 +292,9 @@ groups:
       brings: [renewal.judged]
       example: {association: MassAIMH, paymentId: payment-2, amountMinor: 1000, refundedOn: 2026-11-02, reason: Overpaid}
     renewal.fee.withdrawn:
-      does: Takes back a payment. A renewal that depended on it reopens. To undo this, send the payment again under a new event ID; the coordinator gets a note of that.
+      does: Takes back a payment. A renewal that depended on it reopens. For a check that bounced, send `returnedOn`. The check and its refunds then stay in the cash book, those refunds are owed too, and the person gets an email. Without `returnedOn`, the payment was a mistake, and is removed with its refunds. To undo that, send the payment again under a new event ID. The coordinator gets a note of a removed refund, and of a payment that comes again.
       brings: *judged
-      example: {association: MassAIMH, paymentId: payment-2, reason: The check bounced}
+      example: {association: MassAIMH, paymentId: payment-2, reason: The check bounced, returnedOn: 2026-11-10}
     standing.extended:
       does: Moves the person's next deadline (of an audit, a leave, or the renewal).
       brings: *judged
@@ -463,6 +463,7 @@ fields:
   recommended: The rater recommends the applicant.
   reference: What identifies the payment on paper, such as the number of a check. Only the fee of a renewal or reinstatement keeps it. The coordinator sees it, no portal can read it, and an erasure destroys it.
   refundedOn: The day of the refund.
+  returnedOn: The day that the bank returned the check. It cannot be before the payment, or in the future.
   region: The state or province.
   registeredOn: The day of the registration.
   renewedUntilOn: The last day through which the endorsement is renewed. It may be left out for someone who is not active.

@@ -307,11 +307,13 @@ struct standing_charge {
     bool is_unpriced;                /* `fee_minor` is what an earlier release took for it */
 };
 
-/* A portal's fee that the coordinator should know of: it was refused, or withdrawn and sent again. */
+/* A portal's fee that the coordinator should know of: it was refused, withdrawn and sent again, or withdrawn with a
+ * refund. */
 struct standing_fee_note {
     char id[WF_ID_MAX + 1];
     bool is_refused;
-    wf_date on; /* 0: there is none */
+    bool is_of_refund; /* `amount_minor` is what had been refunded */
+    wf_date on;        /* 0: there is none */
     int64_t amount_minor;
 };
 

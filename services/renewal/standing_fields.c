@@ -103,6 +103,7 @@ static const struct record_member head[] = {
     RECORD(222, BOOL, standing, fee_note.is_refused),
     RECORD(223, INT, standing, fee_note.on),
     RECORD(224, LONG, standing, fee_note.amount_minor),
+    RECORD(399, BOOL, standing, fee_note.is_of_refund),
     RECORD(225, INT, standing, long_grace_through),
     RECORD(226, INT, standing, entered.leave),
     RECORD(227, INT, standing, entered.retirement),

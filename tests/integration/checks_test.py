@@ -6,7 +6,7 @@ from cash_book import book
 from owners import give_fee_notices
 from portals import HttpPortal, cloud_event
 from relay import Relay
-from renewal_office import ASSOCIATION, HEADINGS, Office, email_of, sees
+from renewal_office import ASSOCIATION, HEADINGS, Office, email_of, sees, stranger
 from system import System, wait_until
 
 PREVIEW = "Preview and add lines"
@@ -380,6 +380,10 @@ def letter_to(office, name, words):
     return wait_until(f"the letter to {name}", lambda: [text for one in office.letters(name, "") if words in (text := " ".join(one.text.split()))])[-1]
 
 
+def own_page(office, name):
+    return stranger(office).get([one for one in office.letters(name, "") if "/renew/" in one.text][-1].find("renew"))
+
+
 def a_check_comes_back_after_a_refund(office):
     name, file = "Viv Refund", "/applications/APP-801"
     sees(office.get("/renewals/checks").submit(PREVIEW, **lines((name, "85", "901"))).submit("Save"), "We saved 1 check")
@@ -402,21 +406,79 @@ def a_check_comes_back_after_a_refund(office):
     assert owed() == before + 15
 
 
+def a_portal_reports_a_returned_check(office):
+    day = f"{office.year + 1}-01-05"
+    form = hours(1, "15", f"March {office.year}") | {"ethics": "yes", "statement": "yes", "on": f"{office.year}-12-20",
+                                                     "until": f"{office.year + 1}-06-30"}
+
+    def tell(what, subject, **data):
+        answer = office.tell(what, subject, **data | ({"association": ASSOCIATION} if what.startswith("renewal") else {}))
+        office.system.wait_quiet()
+        return answer.json
+
+    def pay_and_refund(name):
+        subject = f"person/{office.id_of(name)}"
+        tell("renewal.fee.paid", subject, paymentId="p", kind="FEE_RENEWAL", amountMinor=8500, currency="USD", paidOn=day)
+        sees(office.person(name).follow("Record a refund").submit("Save the refund", amount="35", reason="Too much."))
+        return subject
+
+    name = "Olga Overpaid"
+    tell("renewal.fee.withdrawn", pay_and_refund(name), paymentId="p", reason="It bounced", returnedOn=day)
+    assert [one.cents for one in book(office) if one.name == name] == [8500, -3500, -8500]
+    assert "you owe $35 for the refund" in letter_to(office, name, "The bank returned")
+    sees(paper(office, name).submit("Save", **form), "The renewal is saved")
+    assert "Please pay the" not in sees(own_page(office, name), "Next: pay $85", "the fee of $50, and $35 that you still owe").text
+    sees(office.get("/renewals/checks").submit(PREVIEW, **lines((name, "50", "904"))).submit("Save"), "We saved 1 check")
+    assert "you still owe $35" in letter_to(office, name, "is renewed through")
+
+    name = "Will Withdrawn"
+    subject = pay_and_refund(name)
+    tell("renewal.fee.withdrawn", subject, paymentId="p", reason="The amount was wrong")
+    assert paid(office, name) == []
+    tell("renewal.fee.paid", subject, paymentId="p", kind="FEE_RENEWAL", amountMinor=5000, currency="USD", paidOn=day)
+    sees(office.person(name), "its refund of $35 left the cash book")
+    sees(office.get("/renewals?list=fee-noted"), name)
+    tell("renewal.fee.withdrawn", subject, paymentId="p", reason="It bounced", returnedOn=day)
+    sees(paper(office, name).submit("Save", **form), "The renewal is saved")
+    tell("renewal.fee.paid", subject, paymentId="q", kind="FEE_RENEWAL", amountMinor=5000, currency="USD", paidOn=day)
+
+    file = "application/APP-3"
+    tell("application.fee.paid", file, paymentId="p", kind="FEE_REGISTRATION", amountMinor=3100, currency="USD", paidOn=day)
+    sees(office.get("/applications/APP-3/do/refund?item=p").submit("Save the refund", amountMinor="6", reason="Too much."))
+    assert tell("application.fee.withdrawn", file, paymentId="p", reason="It bounced")["reason"] == "fee-has-refund"
+    tell("application.fee.withdrawn", file, paymentId="p", reason="It bounced", returnedOn=day)
+    assert [one.cents for one in book(office) if one.name == "Fay File" and one.on == day] == [3100, -600, -3100]
+    letter_to(office, "Fay File", "The bank returned")
+
+
 def a_timely_check_pays_a_missed_renewal(office):
     name = "Tim Timely"
     office.go_to(office.year + 1, 2, 4)
     stack = office.get("/renewals/checks").submit(PREVIEW, **lines((name, "50", "903", f"{office.year + 1}-01-29")))
-    assert re.search("Pays the renewal fee.*Still missing.*form", does(stack, 1)), does(stack, 1)
+    assert re.search("Pays the renewal fee.*has lapsed.*Still missing.*form", does(stack, 1)), does(stack, 1)
     sees(stack.submit("Save"), "We saved 1 check")
     receipt = letter_to(office, name, "keep this email as your receipt")
     assert "that is due December 31" in receipt and "the renewal form" in receipt and "We hold" not in receipt, receipt
     assert "as a gift" not in sees(office.person(name), "Still missing", "Balance $0").text
+    sees(office.get("/renewals?list=to-confirm"), name)
+    own = sees(own_page(office, name), "Your renewal is not complete", "We have your $50", "the renewal form", "If you cannot complete")
+    assert own.html.count("<h1") == 1, own
+    own = sees(own_page(office, "Lee Letter"), "Your renewal is not complete", "the $50 fee")
+    assert "We have your $" not in own.text and "is not complete" not in own_page(office, "Cy Coordinator").text, own
+
+
+def an_old_return_is_not_blamed_for_the_next_fee(office):
+    office.go_to(office.year + 1, 10, 2)
+    for name, owes in ("Olga Overpaid", True), ("Will Withdrawn", False):
+        letter = letter_to(office, name, f"Please finish by December 31, {office.year + 1}")
+        assert ("you still owe $35" in letter) == owes and "the bank returned" not in letter, letter
 
 
 def fill(office):
     names = "Ana Sample", "Ben Placeholder", "Pia Paper", "Ola Short", "Eli Example", "Cy Coordinator", "Bo Both", "Sam Twin", "Lee Late", "Tia Twice"
     names += "Una Alone", "Pat Posted", "Fay File", "Nan Notice", "Stu Stack", "Old Alone", "Old Notice", "Old Stack"
     names += "Dot Double", "Hal Hours", "Meg Member", "Fin Finished", "Lee Letter", "Jan Mailed", "Jo January", "Viv Refund", "Tim Timely"
+    names += "Olga Overpaid", "Will Withdrawn"
     office.endorse(*map(office.row, names), office.row("Gia Mockup", email=""))
     office.get("/my-records").submit("This record is mine", record=email_of("Cy Coordinator"))
     office.system.add_portal("office", ASSOCIATION)
@@ -450,7 +512,8 @@ SCENES = (a_paper_renewal_is_one_form, a_form_is_corrected_or_says_how, a_stack_
           a_membership_that_is_too_short_says_so, a_fee_that_is_not_due_yet_is_not_called_owed,
           a_check_is_late_by_its_date, a_date_that_makes_a_form_late_is_asked_about,
           a_new_check_pays_an_approved_application, an_application_number_says_what_a_check_is_for,
-          a_check_comes_back_after_a_refund, a_timely_check_pays_a_missed_renewal)
+          a_check_comes_back_after_a_refund, a_portal_reports_a_returned_check, a_timely_check_pays_a_missed_renewal,
+          an_old_return_is_not_blamed_for_the_next_fee)
 
 if __name__ == "__main__":
     with filled_office() as opened:

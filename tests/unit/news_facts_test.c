@@ -278,7 +278,7 @@ static const char not_dates[] =
     "feedback feedback-more free late-fee missed-items missed-items-es missing missing-es "
     "missing-items missing-items-es needs new new-association new-contact new-coordinator news "
     "next next-es next-renewal not-covered number other-association other-contact owes-fee paid "
-    "paid-back paid-in-all "
+    "debt paid-back paid-in-all "
     "part parts parts-es portal privacy privacy-es problem ratings reads-draft reasons result "
     "retake-notice retake-notice-es revoked role sealed-address sealed-competencies "
     "sealed-documents sealed-education sealed-overall sealed-rsc sealed-training sealed-words "

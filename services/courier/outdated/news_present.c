@@ -10,8 +10,8 @@
 
 #include <string.h>
 
-static const char *const of_account[] = {"credit", "unused",     "undecided",
-                                         "owed",   "noticed-on", NULL};
+static const char *const of_account[] = {"credit",     "unused", "undecided", "owed",
+                                         "noticed-on", "debt",   NULL};
 static const char *const of_list[] = {"needs",        "missing-items",   "missing-items-es",
                                       "late-fee",     "credit-used",     "unfinished-on",
                                       "waiting-on",   "late-waiting-on", "finish-by",

@@ -112,6 +112,7 @@ static void put_account(const struct renewal *renewal, json_t *model)
     const json_t *account = json_object_get(renewal->standing, "account"),
                  *check = json_object_get(renewal->standing, "returnedCheck");
     put_money(renewal, model, "amount", wf_number_in(renewal->standing, "feeMinor"));
+    put_money(renewal, model, "to_pay", wf_number_in(renewal->standing, "toPayMinor"));
     put_money(renewal, model, "credit", wf_number_in(account, "creditMinor"));
     put_money(renewal, model, "debt", wf_number_in(account, "debtMinor"));
     put_money(renewal, model, "check_amount", wf_number_in(check, "amount"));
@@ -339,6 +340,17 @@ static void put_applying(const struct renewal *renewal, json_t *model)
     wf_put(model, "applying", applying);
 }
 
+/* A missed renewal that is partly done leads the page, since finishing it spares them a reinstatement. */
+static void put_missed(const struct renewal *renewal, json_t *model)
+{
+    const json_t *part = json_object_get(renewal->standing, "missedPart");
+    json_t *items = json_object_get(part, wf_language_known(renewal->page->web.locale));
+    if (json_array_size(items) == 0 || renewal->has_applied)
+        return;
+    wf_put(model, "missed", json_pack("{s:O}", "items", items));
+    put_money(renewal, model, "missed_paid", wf_number_in(part, "paidMinor"));
+}
+
 /* Sets one flag "next_...", for the step that the page opens with.  Paying and joining share a section. */
 static void put_next_step(const struct renewal *renewal, json_t *model)
 {
@@ -372,6 +384,7 @@ void renew_show_overview(struct renewal *renewal)
     put_endorsements(renewal, model);
     put_held(renewal, model);
     put_applying(renewal, model);
+    put_missed(renewal, model);
     put_hours_needed(renewal, model);
     wf_put_flag(model, "has_period",
                 !is_leaving(renewal) && renew_hours_from(renewal) != 0 &&

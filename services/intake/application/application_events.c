@@ -442,7 +442,7 @@ DECODING(fee_withdrawn, FeeWithdrawn)
 {
     PAYLOAD_FIELD(reader, is->correction.id, fee_withdrawn, from, payment_id);
     PAYLOAD_FIELD(reader, is->correction.reason, fee_withdrawn, from, reason);
-    is->correction.on = WF_NO_DATE;
+    PAYLOAD_DATE(reader, is->correction.on, from, returned_on);
 }
 DECODING(fee_refunded, FeeRefunded)
 {

@@ -445,7 +445,8 @@ void application_format_event(const void *event, const char *locale, struct wf_b
         wf_format_text(spaced(out), TEXT_EXCEPTION_REASON, {"reason", is->exception.reason});
         break;
     case APPLICATION_EVENT_FEE_WITHDRAWN:
-        format_correction(TEXT_FEE_WITHDRAWN, &is->correction, locale, out);
+        format_correction(is->correction.on > 0 ? TEXT_FEE_RETURNED : TEXT_FEE_WITHDRAWN,
+                          &is->correction, locale, out);
         break;
     case APPLICATION_EVENT_FEE_REFUNDED:
         format_correction(is->correction.is_undone ? TEXT_REFUND_UNDONE : TEXT_FEE_REFUNDED,

@@ -115,8 +115,15 @@ struct wf_verdict standing_withdraw_fee(struct standing_work *work)
                                                  .until = payment->paid_on,
                                                  .amount = payment->amount_minor,
                                                  .former = payment->former});
-    if (!after->fee_note.is_refused && strcmp(after->fee_note.id, payment->id) == 0)
+    if (!after->fee_note.is_refused && !after->fee_note.is_of_refund &&
+        strcmp(after->fee_note.id, payment->id) == 0)
         memset(&after->fee_note, 0, sizeof after->fee_note);
+    /* The refunds leave the cash book with the payment, though that money may really have gone out. */
+    if (!work->event->is_by_staff && payment->refunded_minor > 0) {
+        standing_note_fee(work, STANDING_BECAUSE_NONE);
+        after->fee_note.is_of_refund = true;
+        after->fee_note.amount_minor = payment->refunded_minor;
+    }
     wf_date heard_on = payment->heard_on;
     if (standing_payment_net(payment) > 0)
         standing_before_loss(work, heard_on);

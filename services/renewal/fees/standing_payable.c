@@ -35,6 +35,15 @@ wf_date standing_missed_until(const struct standing_case *at)
     return until < at->today ? until : 0;
 }
 
+bool standing_is_missed_charged(const struct standing_case *at)
+{
+    if (standing_missed_until(at) == 0)
+        return false;
+    struct standing_account account = standing_account(VIEW_OF(at));
+    const struct standing_line *line = standing_line_of(&account, at->standing->last.due);
+    return line != NULL && line->is_open;
+}
+
 struct standing_unjoined standing_unjoined(const struct standing_case *at)
 {
     const struct standing *standing = at->standing;

@@ -22,6 +22,8 @@ bool standing_is_past_renewing(const struct standing_case *at,
 wf_date standing_missed_due(const struct standing_case *at);
 /* The last day of a missed renewal, once it has passed, while facts dated by then can still complete it; or 0. */
 wf_date standing_missed_until(const struct standing_case *at);
+/* Whether that renewal is still on the account, because a timely check came late. */
+bool standing_is_missed_charged(const struct standing_case *at);
 /* What a new membership must cover to complete a missed renewal. All 0 if none is needed. */
 struct standing_unjoined {
     wf_date through;    /* the day that the membership must reach */

@@ -167,9 +167,12 @@ struct wf_verdict standing_pay(struct standing_work *work)
     int32_t index = standing_keep_payment(work, &payment);
     if (index < 0)
         return standing_refuse(STANDING_BECAUSE_PAYMENTS_FULL);
-    if (strcmp(after->fee_note.id, payment.id) == 0)
+    /* A corrected payment does not bring back the refund that was removed, so that note stays. */
+    bool is_noted = strcmp(after->fee_note.id, payment.id) == 0,
+         keeps_note = is_noted && after->fee_note.is_of_refund;
+    if (is_noted && !keeps_note)
         memset(&after->fee_note, 0, sizeof after->fee_note);
-    if (!event->is_by_staff && wf_removed_has(&after->removed_payments, payment.id))
+    if (!event->is_by_staff && !keeps_note && wf_removed_has(&after->removed_payments, payment.id))
         standing_note_fee(work, STANDING_BECAUSE_NONE);
     report_surplus(work, index);
     if (payment.is_notice_unsent)

@@ -182,6 +182,14 @@ static void put_credit_used(struct letter *letter)
                   line.paid);
 }
 
+/* Names what is owed apart from any open renewal. */
+static void put_debt(struct letter *letter)
+{
+    const struct standing_case *at = letter->at;
+    put_money(letter, "debt", wf_policy_edition(at->association, at->today),
+              standing_account(VIEW_OF(at)).debt);
+}
+
 /* The late fee is not owed once form and fee are in. After the due date, letters call it a part of the listed fee. */
 static void put_late_fee(struct letter *letter, bool lists_fee)
 {
@@ -215,8 +223,10 @@ static void fill_open(struct letter *letter)
     struct standing_owing owing = standing_owing_for(letter->at, mail->cycle_due);
     put_date(letter, "due_on", owing.finish_by);
     bool has_fee = put_items(letter, mail);
-    if (mail->template == STANDING_MAIL_OPENED || mail->template == STANDING_MAIL_REMINDER)
+    if (mail->template == STANDING_MAIL_OPENED || mail->template == STANDING_MAIL_REMINDER) {
         put_credit_used(letter);
+        put_debt(letter);
+    }
     if (!owing.has_lapsed && letter->at->today <= mail->listed_until)
         put_date(letter, "listed-until", mail->listed_until);
     if (owing.has_lapsed && owing.finish_by != 0 &&
@@ -345,6 +355,7 @@ static void fill_accepted(struct letter *letter)
     struct standing_account account = standing_account(VIEW_OF(at));
     const struct standing_line *line = standing_line_of(&account, letter->first->last.due);
     put_credit(letter, account.credit);
+    put_debt(letter);
     put_designation(letter);
     put_date(letter, "next_due_on", letter->mail->due);
     put_emerging(letter);
@@ -831,6 +842,7 @@ json_t *standing_present_values(const struct standing_case *at)
     struct letter letter = {.at = at, .mail = &(struct standing_mail){0}};
     json_t *parts = json_object();
     (void)put_account(&letter);
+    put_debt(&letter);
     put_notice(&letter);
     /* The courier knows a payment only by its date and amount. If one of two equal payments is removed, both
      * receipts therefore leave. */

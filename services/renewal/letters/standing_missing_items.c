@@ -327,7 +327,7 @@ static const char *remark_on(const struct standing_case *at, wf_date due, int to
     if (standing_office_said_no(at->standing, cycle, topic))
         return TEXT_NOT_FOUND;
     return is_fee && ANY(one, payments, at->standing, one->returned_on != 0) &&
-                   standing_owing_for(at, due).returned
+                   standing_owing_for(at, due).is_fee_returned
                ? TEXT_CHECK_RETURNED
                : NULL;
 }

@@ -76,6 +76,8 @@ static void note_money(const struct standing_case *at, struct standing_owing *ow
             standing_paid_since(at->standing, one->returned_on) < standing_brought(one))
             owing->returned = INDEX_OF(one, payments, at->standing) + 1;
     }
+    owing->is_fee_returned =
+        owing->returned != 0 && at->standing->payments[owing->returned - 1].returned_on >= since;
 }
 
 static enum standing_next next_step(const struct standing_case *at,

@@ -22,6 +22,7 @@ struct standing_owing {
     wf_date finish_by;            /* the due date, then `late_until`; never a day that has passed */
     wf_date late_until;           /* 0: there is no late period, it is over, or it waits */
     int32_t returned;             /* 1 + the index of a returned check that is not replaced; or 0 */
+    bool is_fee_returned;         /* that check was for this fee, and not for an earlier one */
     enum standing_next next;      /* the person's */
 };
 

@@ -126,22 +126,14 @@ static struct standing_items renewal_items(const SHOWING *at, wf_date due)
     return standing_renewal_items(at->of, &needs, NULL);
 }
 
-static bool is_missed_charged(const SHOWING *at)
-{
-    if (at->missed_due == 0)
-        return false;
-    struct standing_account account = standing_account(&at->work);
-    const struct standing_line *line = standing_line_of(&account, at->missed_due);
-    return line != NULL && line->is_open && standing_missed_until(at->of) != 0;
-}
-
 /* NULL: nothing is missing. */
 static json_t *missing_words(const SHOWING *at)
 {
     struct standing_items items = {0};
     if (at->summary.is_owing)
         items = renewal_items(at, at->summary.due);
-    else if (at->summary.is_missed_paid || is_missed_charged(at) ||
+    else if (at->summary.is_missed_paid ||
+             (at->missed_due != 0 && standing_is_missed_charged(at->of)) ||
              (standing_noticed_since(&at->work) != 0 && at->missed_due != 0))
         items = renewal_items(at, at->missed_due);
     else if (at->standing->phase == STANDING_RETURNING || at->summary.paid_return_on != 0)
@@ -149,13 +141,29 @@ static json_t *missing_words(const SHOWING *at)
     return items.count > 0 ? listed(items) : NULL;
 }
 
+static json_t *as_rows(struct standing_items items)
+{
+    json_t *rows = json_array();
+    for (size_t i = 0; i < items.count; i++)
+        wf_append(rows, take_as_json(&items.rows[i]));
+    return rows;
+}
+
 static json_t *return_steps(const SHOWING *at, const char *language)
 {
-    struct standing_items items = standing_return_items(at->of, language);
-    json_t *steps = json_array();
-    for (size_t i = 0; i < items.count; i++)
-        wf_append(steps, take_as_json(&items.rows[i]));
-    return steps;
+    return as_rows(standing_return_items(at->of, language));
+}
+
+static struct standing_mail missed_needs(const SHOWING *at)
+{
+    return standing_needs_by(at->of->policy, at->standing, at->missed_due, at->of->today);
+}
+
+static int64_t paid_toward(const SHOWING *at, const struct standing_mail *needs)
+{
+    const struct standing_designation *first =
+        FIRST(one, designations, at->standing, standing_is_open(one, needs->cycle_due));
+    return first != NULL ? standing_fee_line(&at->work, first, false).paid : 0;
 }
 
 /* Hours that the form attests need no entries, so they are never missing. */

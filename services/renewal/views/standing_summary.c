@@ -119,6 +119,14 @@ static bool has_late_money(const struct standing_case *at, wf_date until)
                    account.uses[INDEX_OF(one, payments, at->standing)].left > 0);
 }
 
+/* Whether a timely check keeps a missed renewal on the account, though its form has not come. */
+static bool is_missed_unsent(const struct standing_case *at)
+{
+    wf_date due = at->standing->last.due;
+    return standing_is_missed_charged(at) &&
+           (standing_owing_for(at, due).lacks & WF_NEED_SUBMISSION) != 0;
+}
+
 /* Whether a missed renewal belongs on Today: we hold money for it, or it lacks only its fee and a
  * check may still come. Any other would stay there for a whole cycle with nothing to settle. */
 static bool is_missed_paid(const struct standing_case *at)
@@ -267,6 +275,7 @@ struct standing_summary standing_summarize(const struct standing_case *at)
         .is_to_confirm =
             form_on != 0 && owing.kind != OWED_NOTHING && lacks_only_entries(owing.lacks),
         .is_missed_paid = is_missed_paid(at),
+        .is_missed_unsent = is_missed_unsent(at),
         .is_audited = standing->audit >= STANDING_AUDIT_ASKED || is_blocked_by_audit,
         .is_audit_failed = standing->audit == STANDING_AUDIT_FAILED || is_blocked_by_audit,
         .is_audit_short = standing_audit_is_short(VIEW_OF(at)),
@@ -293,7 +302,7 @@ struct standing_summary standing_summarize(const struct standing_case *at)
         .bounced_at = standing->bounced_at};
     if (summary.is_audit_failed)
         summary.audit_waits_since = standing->records.late_on;
-    summary.is_to_confirm |= summary.is_missed_paid;
+    summary.is_to_confirm |= summary.is_missed_paid || summary.is_missed_unsent;
     note_notices(at, &summary);
     /* Notices have a page of their own, but someone who waits off the registry is on Today from the first day. */
     summary.is_to_confirm &=

@@ -47,6 +47,7 @@ struct standing_summary {
     bool is_to_confirm; /* the person has done their part: only membership or payment is missing */
     /* Like `is_to_confirm`, for a missed renewal whose late period is over. */
     bool is_missed_paid;
+    bool is_missed_unsent; /* the same, but it has a timely check and no form */
     bool is_audited, can_undo_audit, is_audit_short, is_audit_failed;
     bool lacks_return_fee,
         has_debt;           /* for the last return, and for anything else that is complete */

@@ -322,6 +322,9 @@ static void describe_effect(const struct check *check, const json_t *effect)
                     : is_return                                 ? TEXT_PAYS_RETURN
                                                                 : TEXT_PAYS_RENEWAL);
     }
+    if (left == 0 && !wf_flag_in(effect, "completes") &&
+        people_int(check->person, "missedUntil") != 0 && people_int(check->person, "due") == 0)
+        note(check, TEXT_PAYER_LAPSED);
     if (wf_text_in(effect, "missing")[0] && wf_flag_in(check->person, "lacksForm") &&
         !wf_flag_in(check->person, "isReturn"))
         note(check, TEXT_FORM_MISSING);

@@ -127,7 +127,8 @@ def of_own_page(page):
     if '<div class="next">' not in page:
         return facts | {"to pay": facts["debt"]}
     short, step = own_needs(page, text), next((step for words, step in OWN_STEPS.items() if words in text), None)
-    facts |= lacking(short) | {"next step": step, "next amount": money_in("Next: pay MONEY", text) or None,
+    total = money_in("Next: pay MONEY", text)
+    facts |= lacking(short) | {"next step": step, "next amount": total - facts["debt"] if total else None,
                                "deadline waits": bool(re.search("does not lapse|no deadline applies", text)),
                                "must only be sent": bool(re.search("Next: send your renewal|Then send your renewal, so", text)),
                                "finish by": day_in("(?:needs to be in by|can still renew through) DAY", text)}

@@ -287,12 +287,18 @@ static void mail_receipts(struct application_work *work)
     }
 }
 
+static bool is_about_return(const struct application_event *event)
+{
+    return event->kind == APPLICATION_EVENT_FEE_RETURNED ||
+           (event->kind == APPLICATION_EVENT_FEE_WITHDRAWN && event->is.correction.on > 0);
+}
+
 /* Takes back the receipt of a payment that is withdrawn, except for an import's Undo, or if the letter about its
  * returned check has done so. */
 static void correct_receipt(struct application_work *work)
 {
     const struct application_event *event = work->event;
-    if (event->kind != APPLICATION_EVENT_FEE_WITHDRAWN)
+    if (event->kind != APPLICATION_EVENT_FEE_WITHDRAWN || is_about_return(event))
         return;
     bool is_imports_undo = wf_is_bulk_step(event->meta.actor, event->meta.message_id);
     for (int32_t i = 0; i < work->before->fee_count; i++) {
@@ -314,7 +320,7 @@ static void correct_receipt(struct application_work *work)
  * left, an Undo sends the receipt again.  A core cannot read a check's number, so all waiting letters leave together. */
 static void note_return(struct application_work *work)
 {
-    if (work->event->kind != APPLICATION_EVENT_FEE_RETURNED)
+    if (!is_about_return(work->event))
         return;
     for (int32_t i = 0; i < work->before->fee_count; i++) {
         const struct application_fee *was = &work->before->fees[i];

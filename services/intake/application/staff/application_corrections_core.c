@@ -69,9 +69,11 @@ static bool is_settled(const struct application_state *state, const struct appli
            (state->state == APPLICATION_EXAM_ELIGIBLE || state->state == APPLICATION_ENDORSED);
 }
 
-/* Afterward the same payment ID can be reported again with other details. */
+/* Afterward the same payment ID can be reported again with other details.  With a day, it is a returned check instead. */
 struct wf_verdict application_rule_fee_withdrawn(struct application_work *work)
 {
+    if (work->event->is.correction.on > 0)
+        return application_rule_fee_returned(work);
     struct application_state *after = work->after;
     int32_t index = find_fee(after, work->event->is.correction.id);
     if (index < 0)
@@ -80,7 +82,9 @@ struct wf_verdict application_rule_fee_withdrawn(struct application_work *work)
     bool is_imports_undo = wf_is_bulk_step(work->event->meta.actor, work->event->meta.message_id);
     if (is_imports_undo && is_settled(after, fee))
         return application_refuse(APPLICATION_REASON_FEE_SETTLED);
-    if (is_imports_undo && fee->refunded_minor > 0)
+    bool has_staffs_refund = fee->repaid_minor + fee->repaid_late_minor > 0;
+    if (is_imports_undo ? fee->refunded_minor > 0
+                        : has_staffs_refund && !application_by_staff(work))
         return application_refuse(APPLICATION_REASON_FEE_HAS_REFUND);
     if (!is_imports_undo)
         wf_removed_add(&after->removed_fees, fee->payment,

@@ -111,6 +111,14 @@ static void fill_correction(struct wf_payload_reader *reader, const Endorse__V1_
     (void)g_strlcpy(correction->by, wf_staff_account(event->meta.actor), sizeof correction->by);
 }
 
+/* With a day, this event would be the return of a check. */
+static void fill_dropped_fee(struct wf_payload_reader *reader, const Endorse__V1__FileAct *from,
+                             struct application_event *event)
+{
+    fill_correction(reader, from, event);
+    event->is.correction.on = WF_NO_DATE;
+}
+
 static void fill_refund(struct wf_payload_reader *reader, const Endorse__V1__FileAct *from,
                         struct application_event *event)
 {
@@ -226,7 +234,7 @@ static const struct act_row {
     {KIND(EXTEND), true, APPLICATION_EVENT_EXTENSION_UNDONE, fill_correction},
     {KIND(DROP_ENTRY), false, APPLICATION_EVENT_ENTRY_WITHDRAWN, fill_dropped},
     {KIND(DROP_ENTRY), true, APPLICATION_EVENT_ENTRY_RESTORED, fill_entry},
-    {KIND(DROP_FEE), false, APPLICATION_EVENT_FEE_WITHDRAWN, fill_correction},
+    {KIND(DROP_FEE), false, APPLICATION_EVENT_FEE_WITHDRAWN, fill_dropped_fee},
     {KIND(REFUND), false, APPLICATION_EVENT_FEE_REFUNDED, fill_refund},
     {KIND(REFUND), true, APPLICATION_EVENT_FEE_REFUNDED, fill_refund},
     {KIND(RETURN_CHECK), false, APPLICATION_EVENT_FEE_RETURNED, fill_refund},

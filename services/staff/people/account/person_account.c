@@ -158,9 +158,10 @@ static void add_notes(struct page *page, json_t *model, const json_t *person)
     wf_put_flag(model, "has_credit", wf_required_number(account, "creditMinor") > 0);
     if (note)
         wf_put(model, "fee_note",
-               json_pack("{s:s s:s s:b}", "day", people_day(page, note, "on"), "amount",
+               json_pack("{s:s s:s s:b s:b}", "day", people_day(page, note, "on"), "amount",
                          staff_money(page, wf_required_number(note, "amount")), "was_refused",
-                         wf_flag_in(note, "isRefused")));
+                         wf_flag_in(note, "isRefused"), "is_of_refund",
+                         wf_flag_in(note, "isOfRefund")));
 }
 
 void person_add_account(struct page *page, json_t *model, const json_t *person)

@@ -284,7 +284,11 @@ static void name_the_one(struct page *page, const char *list, const json_t *pers
 {
     const char *id = todo->person = wf_text_in(person, "id");
     todo->name = people_name(page, person);
-    if (strcmp(list, "to-confirm") == 0) {
+    if (strcmp(list, "to-confirm") == 0 && wf_flag_in(person, "isMissedUnsent")) {
+        todo->title = TEXT_TODO_PAID_UNSENT;
+        todo->detail = TEXT_TODO_PAID_UNSENT_DETAIL;
+        todo->button_url = staff_url(page, "/people/%s", id);
+    } else if (strcmp(list, "to-confirm") == 0) {
         bool owes = wf_number_in(person, "feeOwed") > 0;
         todo->button = owes ? TEXT_ENTER_PAYMENT : TEXT_ENTER_MEMBERSHIP;
         todo->button_url = staff_url(page, "/people/%s/%s", id, owes ? "payment" : "membership");
