@@ -294,7 +294,7 @@ groups:
     renewal.fee.withdrawn:
       does: Takes back a payment. A renewal that depended on it reopens. For a check that bounced, send `returnedOn`. The check and its refunds then stay in the cash book, those refunds are owed too, and the person gets an email. Without `returnedOn`, the payment was a mistake, and is removed with its refunds. To undo that, send the payment again under a new event ID. The coordinator gets a note of a removed refund, and of a payment that comes again.
       brings: *judged
-      example: {association: MassAIMH, paymentId: payment-2, reason: The check bounced, returnedOn: 2026-11-10}
+      example: {association: MassAIMH, paymentId: payment-2, reason: The check bounced, returnedOn: 2026-11-02}
     standing.extended:
       does: Moves the person's next deadline (of an audit, a leave, or the renewal).
       brings: *judged

@@ -82,6 +82,7 @@ Applications:
     nothing-failed: *read
     other-portal: Use another ID.
     registered-differently: The coordinator can correct the day until the submission. For any other new application, use another ID.
+    fee-has-refund: If the check bounced, send the withdrawal with `returnedOn`. Otherwise, ask the coordinator.
     part-items: *rules
     part-not-known: *read
     part-passed: *nothing
