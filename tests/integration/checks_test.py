@@ -460,7 +460,8 @@ def a_timely_check_pays_a_missed_renewal(office):
     receipt = letter_to(office, name, "keep this email as your receipt")
     assert "that is due December 31" in receipt and "the renewal form" in receipt and "We hold" not in receipt, receipt
     assert "as a gift" not in sees(office.person(name), "Still missing", "Balance $0").text
-    sees(office.get("/renewals?list=to-confirm"), name)
+    sees(office.get("/renewals?list=paid-unsent"), name, "Paid in time, but lapsed without a renewal form")
+    assert name not in office.get("/renewals?list=to-confirm").text
     own = sees(own_page(office, name), "Your renewal is not complete", "We have your $50", "the renewal form", "If you cannot complete")
     assert own.html.count("<h1") == 1, own
     own = sees(own_page(office, "Lee Letter"), "Your renewal is not complete", "the $50 fee")

@@ -302,7 +302,7 @@ struct standing_summary standing_summarize(const struct standing_case *at)
         .bounced_at = standing->bounced_at};
     if (summary.is_audit_failed)
         summary.audit_waits_since = standing->records.late_on;
-    summary.is_to_confirm |= summary.is_missed_paid || summary.is_missed_unsent;
+    summary.is_to_confirm |= summary.is_missed_paid;
     note_notices(at, &summary);
     /* Notices have a page of their own, but someone who waits off the registry is on Today from the first day. */
     summary.is_to_confirm &=

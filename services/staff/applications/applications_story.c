@@ -217,6 +217,8 @@ void applications_add_story(struct page *page, json_t *file)
         add_later_letter(page, emails, raters, letter);
     (void)applications_add_line(
         page, story, start_of(page, file, "registered_on"),
-        page_format_text(page, TEXT_STORY_APPLIED, {"person", wf_text_in(file, "applicant_name")}));
+        page_format_text(page,
+                         wf_flag_in(file, "by_hand") ? TEXT_STORY_ARRIVED : TEXT_STORY_APPLIED,
+                         {"person", wf_text_in(file, "applicant_name")}));
     wf_put_flag(file, "log_is_cut", wf_flag_in(answer, "log_is_cut"));
 }

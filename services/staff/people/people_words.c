@@ -149,6 +149,7 @@ const char *people_list_title(struct page *page, const char *list)
                                             {"complete", TEXT_COMPLETE},
                                             {"leaving", TEXT_LEAVING},
                                             {"plan-refused", TEXT_PLAN_REFUSED},
+                                            {"paid-unsent", TEXT_PAID_UNSENT},
                                             {"inactive", TEXT_INACTIVE},
                                             {"unlisted", TEXT_UNLISTED},
                                             {"held", TEXT_HELD},

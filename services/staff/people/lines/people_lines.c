@@ -29,6 +29,7 @@ static const struct task {
     {"to-check", TEXT_TODO_PROVIDER, TEXT_TODO_PROVIDER_DETAIL, TEXT_DECIDE, NULL, false},
     {"audited", TEXT_TODO_AUDIT, TEXT_TODO_AUDIT_DETAIL, TEXT_OPEN, NULL, false},
     {"to-confirm", TEXT_TODO_CONFIRM, TEXT_TODO_CONFIRM_DETAIL, TEXT_OPEN, "toConfirmSince", false},
+    {"paid-unsent", TEXT_TODO_PAID_UNSENT, TEXT_TODO_PAID_UNSENT_DETAIL, TEXT_OPEN, NULL, false},
     {"reopened", TEXT_TODO_REOPENED, TEXT_TODO_REOPENED_DETAIL, TEXT_OPEN, "reopenedOn", false},
     {"unreachable", TEXT_TODO_UNREACHABLE, TEXT_TODO_UNREACHABLE_DETAIL, TEXT_CORRECT, NULL, false},
     {"return-paid", TEXT_TODO_RETURN_PAID, TEXT_TODO_RETURN_PAID_DETAIL, TEXT_OPEN,
@@ -284,11 +285,7 @@ static void name_the_one(struct page *page, const char *list, const json_t *pers
 {
     const char *id = todo->person = wf_text_in(person, "id");
     todo->name = people_name(page, person);
-    if (strcmp(list, "to-confirm") == 0 && wf_flag_in(person, "isMissedUnsent")) {
-        todo->title = TEXT_TODO_PAID_UNSENT;
-        todo->detail = TEXT_TODO_PAID_UNSENT_DETAIL;
-        todo->button_url = staff_url(page, "/people/%s", id);
-    } else if (strcmp(list, "to-confirm") == 0) {
+    if (strcmp(list, "to-confirm") == 0) {
         bool owes = wf_number_in(person, "feeOwed") > 0;
         todo->button = owes ? TEXT_ENTER_PAYMENT : TEXT_ENTER_MEMBERSHIP;
         todo->button_url = staff_url(page, "/people/%s/%s", id, owes ? "payment" : "membership");
