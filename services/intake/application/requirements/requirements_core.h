@@ -89,7 +89,7 @@ struct requirement_list {
     bool confirms_claims; /* a provider without a record needs the coordinator's confirmation */
     bool takes_internships;
     bool hides_owed_fee; /* `results` leaves it out while nothing can be granted */
-    bool lists_roles; /* in words, each role that a rater may have gets a line */
+    bool lists_roles;    /* in words, each role that a rater may have gets a line */
     /* If the hours of supervision fall short, the period that would hold more of them once the entries that cross it are
      * divided; else zeros.  It is only advice, and assumes that an entry's hours are spread evenly. */
     struct requirement_period {
