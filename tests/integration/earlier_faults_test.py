@@ -61,7 +61,7 @@ FAULTS = [
           "*text = (char *)hex.data;", "perror(*text); *text = (char *)hex.data;"),
     Fault("a paper is not redacted", "words: a reader sees", "fails", 1, "intake/exam/paper/intake_paper_redact.c",
           "size_t count = collect_going(state, result, answer, going);", "size_t count = 0;"),
-    Fault("the deadline does not wait for a provider", "office", "names-a-stranger", 6, "renewal/requirements/standing_office_core.c",
+    Fault("the deadline does not wait for a provider", 'owed: .*"lacks supervision', "names-a-stranger", 6, "renewal/requirements/standing_office_core.c",
           "lacks &= ~(unsigned)WF_NEED_RSC;", ";"),
     Fault("a yes proposes a membership that ends too early", "office: .* a yes", "says-so-and-is-believed", 6, "staff/people/notices/renewal_notices.c",
           'staff_iso(page, people_int(notice, "memberThrough"))', 'staff_iso(page, people_int(notice, "on"))'),
