@@ -213,7 +213,7 @@ def no_one_reviews_their_own_part(house, robin):
     boss = house.workspace.add("reviewer", MASS, name="Ruth Bossworth")
     assert send(house, case, "work.added", entryId="job", supervisorName=boss.name, fromOn="2019-01-07", hoursPerWeek=9, paid=True) == "applied"
     robin.get(case.url + "/do/submit").submit("Submit it")
-    house.until("the reviewer's end", lambda: robin.get(case.url).text.count("now have a part in it") >= 2)
+    house.until("the reviewer's end", lambda: robin.get(case.url).text.count("now have a part in it") == 4)
     sees(robin.get(case.url), "It needs a reviewer", "last asked for “One more.”")
     left = sees(rex.get(case.review_url), "no longer a reviewer", "One more reference, please.")
     assert "Where it stands" not in left.text and case.raters[0].name not in left.text, "he gets only his own words"
