@@ -103,14 +103,22 @@ def only_others_on_the_public_registry_are_offered(office):
     for month, name in enumerate((UNLISTED, SANCTIONED, UNKNOWN), 3):
         sees(sees(enter(office, CAM, name, month, FIND), NO_ONE).submit("Save these"), "Your hours are saved")
     sees(pick(enter(office, CAM, ELLEN, 6, FIND), "Save these", -1), "Your hours are saved")
-    sees(enter(office, CAM, ELLEN, 7), "Your hours are saved")  # as typed, without a search
     office.system.wait_quiet()
     assert "They picked" not in sees(office.person(CAM), f"Check {ELLEN}", f"Check {UNLISTED}").text
 
 
+def a_name_alone_is_asked_about(office):
+    before = records_of(office, CAM)
+    asked = sees(enter(office, EVA, CAM, 1), ASKS, "Is this your supervisor?", status=422)
+    sees(pick(asked, "Save these"), "Your hours are saved").submit("Remove")
+    office.system.wait_quiet()
+    assert records_of(office, CAM) == before
+
+
 def a_pick_replaces_a_typed_name(office):
     for who, email in (DEE, ""), (EVA, "ellen@work.example"):
-        saved = sees(enter(office, who, ELLEN, supervisor_email=email), "Your hours are saved")
+        sent = enter(office, who, ELLEN, supervisor_email=email)
+        saved = sees(sent if email else pick(sent, "Save these", -1), "Your hours are saved")
         sees(pick(saved.follow("Change").submit(FIND, supervisor_email=email), "Save these"), "Total: 6 hours")
         office.system.wait_quiet()
         sees(office.person(who), f"They picked {ELLEN} from the registry")
@@ -176,7 +184,8 @@ def an_applicant_picks_too(office):
 
     sees(add(ELLEN), "Is this your supervisor?", status=422)
     for name, email in (BEN, ""), (CAM, "cam@work.example"):
-        sees(add(name, providerEmail=email), "is saved")
+        sent = add(name, providerEmail=email)
+        sees(sent if email else pick(sees(sent, "Is this your supervisor?", status=422), "Save these", -1), "is saved")
         sees(pick(hours().follow(f"Change: {name}").submit(FIND), "Save these"), "is saved")
         office.system.wait_quiet()
         sees(office.robin.get(ada.staff_url), f"Confirm {name} as their supervisor")
@@ -200,5 +209,5 @@ if __name__ == "__main__":
         season.ids = {name: season.id_of(name) for name in ("Ellen B. Mockup", SANCTIONED)}
         wait_until("the registry", lambda: "9 people" in stranger(season).get(f"/registry/{ASSOCIATION}").text)
         for scene in (a_pick_counts_once_it_is_confirmed, only_others_on_the_public_registry_are_offered, an_address_reveals_no_one,
-                      intake_checks_a_pick_itself, an_applicant_picks_too, a_pick_replaces_a_typed_name):
+                      intake_checks_a_pick_itself, an_applicant_picks_too, a_name_alone_is_asked_about, a_pick_replaces_a_typed_name):
             scene(season)

@@ -169,11 +169,13 @@ bool apply_find_supervisor(struct visit *visit, const char *person, const char *
 /* True if the form answers an offer.  The answer counts before a stored supervisor, and before a typed address. */
 bool apply_has_pick_answer(struct page *page, const char *suffix);
 /* Reads which of those on the registry `person` means by the supervisor `name`, from a field whose name ends in `suffix`.
- * An answer is needed if the form has shown the offers, or if it `must_ask`.
+ * An answer is needed if the form has shown the offers, if it `must_ask`, or if there is no `email`, since a name alone would
+ * give an endorsed supervisor a second, empty record.
  * Returns the pick, whose {id} the hours take as their provider, with its {name}.  NULL: the name stays
  * as typed, or the form has a problem. */
 const json_t *apply_read_pick(struct visit *visit, const char *person, const char *own_name,
-                              const char *name, const char *suffix, bool must_ask);
+                              const char *name, const char *email, const char *suffix,
+                              bool must_ask);
 /* True if the pick names this record.  If the typed address leads there too, no one has to confirm it. */
 bool apply_is_pick_of(const json_t *pick, const char *record);
 /* True if nothing is wrong with the form, and only that question is open. */

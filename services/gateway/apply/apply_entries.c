@@ -153,7 +153,7 @@ static bool name_supervisor(struct visit *visit, const json_t *old, json_t *data
         bool was_picked =
             wf_is_pick(wf_text_in(wf_array_find(all, "providerName", typed.name), "providerId"));
         if (*needs_record || has_answer)
-            *pick = apply_read_pick(visit, person, own_name, typed.name, "",
+            *pick = apply_read_pick(visit, person, own_name, typed.name, email, "",
                                     old || !is_rsc || was_picked);
     }
     if (*pick && apply_is_pick_of(*pick, id))

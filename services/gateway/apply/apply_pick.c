@@ -124,7 +124,8 @@ bool apply_has_pick_answer(struct page *page, const char *suffix)
 }
 
 const json_t *apply_read_pick(struct visit *visit, const char *person, const char *own_name,
-                              const char *name, const char *suffix, bool must_ask)
+                              const char *name, const char *email, const char *suffix,
+                              bool must_ask)
 {
     struct page *page = visit->page;
     const char *field = page_format(page, "supervisor_listed%s", suffix),
@@ -132,7 +133,7 @@ const json_t *apply_read_pick(struct visit *visit, const char *person, const cha
     json_t *offers = offers_for(visit, person, own_name, name),
            *picked = wf_array_find(offers, "value", answer);
     bool is_other = strcmp(answer, someone_else(visit, name)) == 0,
-         needs_answer = must_ask || answer[0] || page_field(page, "offered")[0];
+         needs_answer = must_ask || !email[0] || answer[0] || page_field(page, "offered")[0];
     show_offers(visit, field, name, offers);
     const char *record = wf_text_in(picked, "picked_record");
     /* Someone on a renewer's own list keeps that record, so that overlapping hours are found. */

@@ -128,8 +128,8 @@ static json_t *find_supervisor(struct renewal *renewal, const char *suffix)
     const json_t *pick = id[0] && !apply_has_pick_answer(page, suffix)
                              ? NULL
                              : apply_read_pick(&renewal->visit, renew_person(renewal),
-                                               wf_text_in(renewal->person, "name"), name, suffix,
-                                               suffix[0] || renewal->edited || was_picked);
+                                               wf_text_in(renewal->person, "name"), name, email,
+                                               suffix, suffix[0] || renewal->edited || was_picked);
     if (pick && !apply_is_pick_of(pick, id))
         return page_keep(page, wf_is_pick(wf_text_in(pick, "id"))
                                    ? json_deep_copy(pick)
