@@ -98,10 +98,11 @@ static json_t *match_query(const struct import_row *row, bool with_mark)
     return asked;
 }
 
-static json_t *ask_match(const struct import_source *source, json_t *rows)
+json_t *import_ask_people(const struct import_source *source, enum import_kind kind, json_t *rows)
 {
     return import_ask_rows(source, WF_MESSAGE_PEOPLE_READ, "match",
-                           json_pack("{s:o}", "rows", rows));
+                           json_pack("{s:o s:o*}", "rows", rows, "arePayments",
+                                     kind == IMPORT_PAYMENTS ? json_true() : NULL));
 }
 
 /* Adds the holder of the row's ID to the matches. Intake stops searching once someone has both the
@@ -160,7 +161,7 @@ static bool may_need_mark(const struct import_row *row, const json_t *found)
 
 /* Gives a separate ID to each row that was answered as "another person" but whose name or ID would
  * lead to someone on record. */
-static bool separate_from_namesakes(const struct import_source *source,
+static bool separate_from_namesakes(const struct import_source *source, enum import_kind kind,
                                     const struct import_list *list, json_t *found)
 {
     json_t *rows = json_array();
@@ -168,7 +169,7 @@ static bool separate_from_namesakes(const struct import_source *source,
         if (may_need_mark(import_row_at(list, i), json_array_get(found, i)))
             wf_append(rows, match_query(import_row_at(list, i), WITH_MARK));
     }
-    json_auto_t *marked = ask_match(source, rows);
+    json_auto_t *marked = import_ask_people(source, kind, rows);
     for (guint i = 0, next = 0; marked && i < list->rows->len; i++) {
         const struct import_row *row = import_row_at(list, i);
         const json_t *first = json_array_get(found, i);
@@ -179,14 +180,16 @@ static bool separate_from_namesakes(const struct import_source *source,
     return marked != NULL;
 }
 
-json_t *import_ask_matches(const struct import_source *source, const struct import_list *list)
+json_t *import_ask_matches(const struct import_source *source, enum import_kind kind,
+                           const struct import_list *list)
 {
     json_t *rows = json_array();
     for (guint i = 0; i < list->rows->len; i++)
         wf_append(rows, match_query(import_row_at(list, i), import_row_at(list, i)->is_apart));
-    json_auto_t *found = ask_match(source, rows);
+    json_auto_t *found = import_ask_people(source, kind, rows);
     if (!found || !import_compare_namesakes(source, list, found) ||
-        !separate_from_namesakes(source, list, found) || !import_find_renamed(source, list, found))
+        !separate_from_namesakes(source, kind, list, found) ||
+        !import_find_renamed(source, list, found))
         return NULL;
     for (size_t i = 0; i < json_array_size(found); i++)
         add_numbered(json_array_get(found, i));
@@ -394,7 +397,7 @@ static void take_person(const struct import_source *source, const struct import_
 bool import_judge_people(const struct import_source *source, const struct import_answers *answers,
                          struct import_list *list)
 {
-    json_auto_t *found = import_ask_matches(source, list),
+    json_auto_t *found = import_ask_matches(source, answers->kind, list),
                 *supervisors = ask_supervisors(source, list);
     if (found && answers->kind == IMPORT_PAYMENTS &&
         !import_find_payers(source, answers, list, found))

@@ -22,8 +22,11 @@ json_t *import_ask_rows(const struct import_source *source, enum wf_message owne
                         json_t *arguments);
 /* A new {id, name, bare, email}, with "" for a text that no record could hold. */
 json_t *import_row_json(const struct import_row *row, const char *id);
-/* For each row, what intake finds among the association's people.  As import_ask_rows(). */
-json_t *import_ask_matches(const struct import_source *source, const struct import_list *list);
+/* What intake finds among the association's people for each import_row_json() of `rows`, which it takes.  As import_ask_rows(). */
+json_t *import_ask_people(const struct import_source *source, enum import_kind kind, json_t *rows);
+/* The same for each row of a list, with what tells namesakes apart. */
+json_t *import_ask_matches(const struct import_source *source, enum import_kind kind,
+                           const struct import_list *list);
 /* Reads one of those answers, and borrows from it. */
 struct import_match import_match_of(const struct import_answers *answers,
                                     const struct import_row *row, const json_t *found);

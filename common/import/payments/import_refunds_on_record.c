@@ -46,8 +46,7 @@ bool import_judge_returns(const struct import_source *source, struct import_list
         wf_append(asked, json_pack("{s:s s:i s:i}", "id", paid.whose.entry, "on", row->on, "amount",
                                    row->hundredths));
     }
-    json_auto_t *matches = import_ask_rows(source, WF_MESSAGE_PEOPLE_READ, "match",
-                                           json_pack("{s:O}", "rows", named)),
+    json_auto_t *matches = import_ask_people(source, IMPORT_PAYMENTS, json_incref(named)),
                 *payers = import_ask_payers(source, asked);
     bool is_unique = import_has_transactions(source->table, list);
     for (guint i = 0; matches && payers && i < rows->len; i++)

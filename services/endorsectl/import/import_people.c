@@ -104,7 +104,7 @@ int import_people_find(struct import_run *run, const struct import_answers *answ
     /* Other lists create no person, and match only the association's own. */
     if (answers->kind != IMPORT_ENDORSEMENTS)
         return import_judge_people(&source, answers, list) ? 0 : -1;
-    json_auto_t *found = import_ask_matches(&source, list);
+    json_auto_t *found = import_ask_matches(&source, answers->kind, list);
     if (!found)
         return -1;
     json_t *rows = json_array();

@@ -173,6 +173,7 @@ enum { FITS_LISTED = 1, FITS_ALIKE = 2, FITS_NAME = 4, FITS_EMAIL = 8, FITS_ALL 
 struct match {
     const struct person_entry *entry;
     unsigned fit, round;
+    bool is_only_named;
 };
 
 struct matching {
@@ -182,6 +183,7 @@ struct matching {
     unsigned round;                     /* counts the searches */
     struct match best[MATCHES_MAX + 1]; /* in order; the last is room to move */
     size_t count;
+    bool is_payment;
 };
 
 /* The FITS_ bits for a search result.  If the current name does not fit, a former one was found. */
@@ -204,19 +206,24 @@ static unsigned fit_of(const struct matching *matching, const struct person_entr
     return fit;
 }
 
-/* Of those who fit equally, an earlier search's come first, and one search's are by last name. */
+/* Of those who fit equally, the only named come last, an earlier search's come first, and one search's are by last name. */
 static bool goes_before(const struct match *later, const struct match *earlier)
 {
     if (later->fit != earlier->fit)
         return later->fit > earlier->fit;
+    if (later->is_only_named != earlier->is_only_named)
+        return earlier->is_only_named;
     return later->round == earlier->round && person_entry_order(&later->entry, &earlier->entry) < 0;
 }
 
 /* Inserts the entry into `best` by its fit, unless it is there already.  A full list drops its weakest entry. */
 static void add_match(struct matching *matching, const struct person_entry *entry, unsigned fit)
 {
-    const struct match match = {entry, fit, matching->round};
+    const struct match match = {entry, fit, matching->round,
+                                viewing_is_only_named(matching->viewing, entry)};
     size_t index = 0;
+    if (matching->is_payment && match.is_only_named)
+        return;
     while (index < matching->count && matching->best[index].entry != entry)
         index++;
     if (index < matching->count)
@@ -271,11 +278,11 @@ static bool is_applying(const struct viewing *viewing, const struct person_entry
 
 /* `holder` (may be NULL) has the row's ID, under another name. */
 static json_t *matches_json(const struct viewing *viewing, const json_t *row,
-                            const struct person_entry *holder)
+                            const struct person_entry *holder, bool is_payment)
 {
     g_autofree struct name_words *words = name_words_read(person_row_name(row));
     struct matching matching = {viewing, person_row_name(row), wf_text_in(row, "email"),
-                                .words = words};
+                                .words = words, .is_payment = is_payment};
     json_t *matches = json_object();
     add_matches(&matching, matching.email);
     if (matching.best[0].fit != FITS_ALL)
@@ -312,7 +319,7 @@ static json_t *matches_json(const struct viewing *viewing, const json_t *row,
 }
 
 static json_t *match_json(const struct viewing *viewing, const json_t *row,
-                          const struct person_number *number)
+                          const struct person_number *number, bool is_payment)
 {
     const struct person_entry *numbered = person_directory_get(viewing->intake, number->id);
     const char *id = number->is_of_number && numbered->joined[0] ? numbered->joined : number->id;
@@ -322,18 +329,21 @@ static json_t *match_json(const struct viewing *viewing, const json_t *row,
     return json_pack("{s:s s:b s:b s:b s:o s:s* s:s* s:o*}", "id", id, "isOfNumber",
                      number->is_of_number, "isThere", existing || is_portals, "isIncomplete",
                      existing && (!existing->name[0] || !existing->email[0]), "matches",
-                     matches_json(viewing, row, viewing_entry(viewing, number->owner)), "name",
-                     existing ? existing->name : NULL, "email",
+                     matches_json(viewing, row, viewing_entry(viewing, number->owner), is_payment),
+                     "name", existing ? existing->name : NULL, "email",
                      existing ? viewing_email(viewing, existing) : NULL, "hasDied",
                      has_died_here(viewing, existing) ? json_true() : NULL);
 }
 
-/* "match" {rows: [{id, name, bare, email, isEndorsed}]}: the ID that each row would get, and who fits it best */
+/* "match" {rows: [{id, name, bare, email, isEndorsed}], arePayments?}: the ID that each row would get, and who fits it
+ * best.  No payment fits someone who is only a rater or a supervisor. */
 json_t *viewing_match(void *context, const json_t *asked, struct wf_error *error)
 {
     const struct viewing *viewing = context;
     const json_t *rows = json_object_get(asked, "rows");
     json_auto_t *answers = json_array();
+    if (read_files_refresh(viewing->intake, error))
+        return NULL;
     FOR_EACH_IN (row, rows) {
         struct person_number number;
         if (person_directory_require(viewing->intake, wf_text_in(row, "id"), person_row_name(row),
@@ -341,7 +351,7 @@ json_t *viewing_match(void *context, const json_t *asked, struct wf_error *error
             person_directory_require(viewing->intake, "", wf_text_in(row, "email"), error) ||
             person_number_of(viewing->intake, viewing->association, row, &number, error))
             return NULL;
-        wf_append(answers, match_json(viewing, row, &number));
+        wf_append(answers, match_json(viewing, row, &number, wf_flag_in(asked, "arePayments")));
     }
     return json_pack("{s:O}", "rows", answers);
 }

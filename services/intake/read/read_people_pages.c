@@ -75,11 +75,21 @@ static void note_return(void *opened, const char *id, const struct read_brief *b
                   json_pack("{s:s s:I s:i}", "id", id, "paid", paid, "on", brief->registered_on));
 }
 
-/* Sets "hasApplied" from the briefs, since a person's record forgets ended applications. */
-static void note_applicant(void *opened, const char *id, const struct read_brief *brief)
+static void note_applicant(void *has_applied, const char *id, const struct read_brief *brief)
 {
     (void)id, (void)brief;
-    wf_put_flag(opened, "hasApplied", true);
+    *(bool *)has_applied = true;
+}
+
+/* The briefs say whether they have applied, since a person's record forgets ended applications. */
+bool viewing_is_only_named(const struct viewing *viewing, const struct person_entry *entry)
+{
+    bool has_applied = false;
+    if (!person_entry_is_named_at(entry, viewing->association))
+        return false;
+    read_files_of_as_read(viewing->intake, viewing->association, entry->id, note_applicant,
+                          &has_applied);
+    return !has_applied;
 }
 
 /* Adds the numbers of the renewal invoices that may be on their way: today's, and that of the year before. */
@@ -102,9 +112,12 @@ json_t *viewing_show(const struct viewing *viewing, const struct person_entry *e
         person_open(viewing->intake, viewing->association, entry, state, opened, error))
         return NULL;
     if ((state || person_entry_is_named_at(entry, viewing->association)) &&
-        read_files_of(viewing->intake, viewing->association, entry->id,
-                      state ? note_return : note_applicant, opened, error))
+        read_files_refresh(viewing->intake, error))
         return NULL;
+    if (state)
+        read_files_of_as_read(viewing->intake, viewing->association, entry->id, note_return,
+                              opened);
+    wf_put_flag(opened, "isOnlyNamed", viewing_is_only_named(viewing, entry));
     if (state && viewing->is_staff)
         add_invoice_numbers(viewing, entry->id, opened);
     return person_view((struct person_showing){.audience = audience,

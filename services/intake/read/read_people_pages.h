@@ -31,6 +31,8 @@ GPtrArray *viewing_ever_at(const struct viewing *viewing, const char *email);
 /* Reads a record into the viewing's state. */
 int viewing_load(const struct viewing *viewing, const char *id, struct wf_error *error);
 bool viewing_is_open(const struct viewing *viewing, const struct person_entry *entry);
+/* Whether they are only someone's rater or supervisor here.  Call read_files_refresh() first. */
+bool viewing_is_only_named(const struct viewing *viewing, const struct person_entry *entry);
 const char *viewing_email(const struct viewing *viewing, const struct person_entry *entry);
 const char *viewing_meant(const struct viewing *viewing, const struct person_entry *entry);
 json_t *viewing_show(const struct viewing *viewing, const struct person_entry *entry,

@@ -79,8 +79,8 @@ static const char *find_payer(const struct check *check)
     g_autoptr(GArray) rows = g_array_append_val(g_array_new(false, false, sizeof row), row);
     const json_t *one = NULL,
                  *found = json_array_get(
-                     page_keep(page,
-                               import_ask_matches(&source, &(struct import_list){.rows = rows})),
+                     page_keep(page, import_ask_matches(&source, IMPORT_PAYMENTS,
+                                                        &(struct import_list){.rows = rows})),
                      0);
     struct import_match match =
         import_match_of(&(struct import_answers){.kind = IMPORT_PAYMENTS}, &row, found);
