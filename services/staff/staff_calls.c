@@ -30,6 +30,12 @@ json_t *staff_colleagues(struct page *page, unsigned roles)
     return staff_team(page, roles, false);
 }
 
+json_t *staff_left_contacts(struct page *page)
+{
+    return staff_ask_rows(page, WF_MESSAGE_TEAM_ASKED, "intake",
+                          json_pack("{s:b}", "leftContacts", true));
+}
+
 json_t *staff_own_view(struct page *page, const char *account, const char *view, json_t *arguments)
 {
     json_t *asked = arguments ? arguments : json_object();

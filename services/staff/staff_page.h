@@ -97,6 +97,9 @@ const char *staff_email(struct page *page, const char *person);
 json_t *staff_colleagues(struct page *page, unsigned roles);
 /* The same, or with `everywhere` at all scopes that the asker may see. */
 json_t *staff_team(struct page *page, unsigned roles, bool everywhere);
+/* [{"account", "name", "isNamed"}]: who is no longer a coordinator here, while the association's contact has their name,
+ * or else only their address.  NULL: not yet. */
+json_t *staff_left_contacts(struct page *page);
 
 /* A view of intake/account/own_answers.c about this account; takes `arguments`, which may be NULL. */
 json_t *staff_own_view(struct page *page, const char *account, const char *view, json_t *arguments);

@@ -268,7 +268,7 @@ def a_reinstatement_takes_one_way_and_one_fee(office):
     line = "has paid for a reinstatement that is not complete"
     assert line not in sam.get(base + "/today").text
     office.advance("14d")
-    successor = office.workspace.add("coordinator", "NAIMH")
+    successor = office.workspace.add("coordinator", "NAIMH", "Sue Successor")
     sees(successor.get(base + "/today"), line)
     listed = sees(successor.get(base + "/renewals?list=return-paid"), name, "15 hours of training")
     assert "Remind " not in listed.text, listed.text

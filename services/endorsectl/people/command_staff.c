@@ -350,6 +350,24 @@ int ctl_staff_end(struct ctl *ctl, struct wf_error *error)
                                   : ctl_refuse(CTL_NO, TEXT_STAFF_UNKNOWN);
 }
 
+/* Refuses to erase someone whom an association still gives as its contact.  Returns the command's code, or 0 to go on. */
+static int refuse_contact(struct ctl *ctl, const struct member *member, struct wf_error *error)
+{
+    json_auto_t *list =
+        wf_slices_ask(ask, &(struct team_request){ctl, STAFF_OPS, error}, WF_MESSAGE_TEAM_ASKED,
+                      "intake", json_pack("{s:b s:b}", "leftContacts", true, "everywhere", true));
+    const json_t *rows = json_object_get(list, "rows");
+    FOR_EACH_IN (row, rows) {
+        bool is_named = wf_flag_in(row, "isNamed");
+        if (strcmp(wf_text_in(row, "account"), member->id) == 0 &&
+            (is_named || !ctl_flag(ctl, "--shared-mailbox")))
+            return ctl_refuse(CTL_NO,
+                              ctl_fill(is_named ? TEXT_STAFF_IS_CONTACT : TEXT_STAFF_IS_MAILBOX,
+                                       {"association", wf_text_in(row, "association")}));
+    }
+    return list ? 0 : -1;
+}
+
 int ctl_staff_erase(struct ctl *ctl, struct wf_error *error)
 {
     Endorse__V1__AccountAct act = ENDORSE__V1__ACCOUNT_ACT__INIT;
@@ -364,6 +382,9 @@ int ctl_staff_erase(struct ctl *ctl, struct wf_error *error)
         return -1;
     if (!undoes && wf_text_in(json_array_get(roles, 0), "role")[0])
         return ctl_refuse(CTL_NO, TEXT_STAFF_STILL_WORKS);
+    int code = undoes ? 0 : refuse_contact(ctl, &member, error);
+    if (code)
+        return code;
     act.kind = undoes ? KIND(KEEP) : KIND(ERASE);
     if (ctl_send(ctl, WF_MESSAGE_ACCOUNT_ACT, member.address, &act.base, error))
         return -1;

@@ -1,7 +1,7 @@
 /* The coordinator's pages "Name, logo, and contact", which sets how the association appears on pages and in letters,
  * and "Applicants' pages", which turns those pages on or off.  The branding is read straight from intake's store, and
- * changed by acts to intake, whose messages call it a "face".  Today, the home page, gets a line if the contact has
- * left the staff. */
+ * changed by acts to intake, whose messages call it a "face".  Today, the home page, gets a line if the contact is
+ * no longer a coordinator. */
 #include "association_pages.h"
 
 #include "samples/samples.h"
@@ -27,32 +27,19 @@ void branding_name_scope(struct page *page)
             wf_brandings_of(&brandings, page->intake, page->policy, clock->monotonic(clock))->name);
 }
 
-static bool is_contact(const struct wf_branding *branding, const json_t *member)
-{
-    const char *name = wf_text_in(member, "name"), *email = wf_text_in(member, "email");
-    return (name[0] && g_ascii_strcasecmp(name, branding->contact.name) == 0) ||
-           (email[0] && wf_email_is_same(email, branding->contact.email));
-}
-
 void branding_today(struct page *page)
 {
-    struct wf_branding branding;
     if (!page->policy || page->role != STAFF_COORDINATOR)
         return;
-    const json_t *left = staff_colleagues(page, STAFF_FORMER);
-    if (json_array_size(left) == 0 || !staff_read_branding(page, &branding))
-        return;
-    FOR_EACH_IN (member, left) {
-        if (is_contact(&branding, member))
-            staff_todo(page,
-                       &(struct staff_todo){
-                           .key = page_format(page, "contact/%s", wf_text_in(member, "account")),
-                           .title = page_format_text(page, TEXT_TODO_CONTACT,
-                                                     {"name", wf_text_in(member, "name")}),
-                           .detail = TEXT_TODO_CONTACT_DETAIL,
-                           .url = staff_url(page, "/more/association"),
-                           .button = TEXT_CHANGE_CONTACT});
-    }
+    const json_t *left = staff_left_contacts(page);
+    FOR_EACH_IN (member, left)
+        staff_todo(page, &(struct staff_todo){
+                             .key = page_format(page, "contact/%s", wf_text_in(member, "account")),
+                             .title = page_format_text(page, TEXT_TODO_CONTACT,
+                                                       {"name", wf_text_in(member, "name")}),
+                             .detail = TEXT_TODO_CONTACT_DETAIL,
+                             .url = staff_url(page, "/more/association"),
+                             .button = TEXT_CHANGE_CONTACT});
 }
 
 static bool is_usable_logo(struct wf_bytes picture)

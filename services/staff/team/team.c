@@ -272,7 +272,10 @@ static void erase(struct page *page)
         page_not_found(page);
         return;
     }
+    json_t *contact = wf_array_find(staff_left_contacts(page), "account", page->id);
     if (page->web.is_post) {
+        if (wf_flag_in(contact, "isNamed") || (contact && !page_field(page, "shared")[0]))
+            page_problem(page, NULL, TEXT_STILL_CONTACT);
         staff_record(
             page, &(struct staff_record_entry){.what = TEXT_RECORD_ERASED,
                                                .about = page_format(page, "account/%s", page->id),
@@ -283,6 +286,8 @@ static void erase(struct page *page)
     }
     json_t *model = former_model(page, member);
     wf_put_flag(model, "narrow", true);
+    if (contact)
+        wf_put(model, "contact", json_incref(contact));
     page_show(page, "team_erase.html", TEXT_TITLE_ERASE, model);
 }
 

@@ -164,7 +164,8 @@ static int keep_accounts_of(struct intake *intake, const char *association, cons
     return 0;
 }
 
-/* {roles, everywhere?, needs?, person?}: the staff with these roles, in slices.  With a {person}, only the accounts at
+/* {roles, everywhere?, needs?, person?, leftContacts?}: the staff with these roles, or account_left_contacts(), in slices.
+ * With a {person}, only the accounts at
  * this association that may be theirs.  With {everywhere}, operations gets the staff
  * of all scopes.  Any other scope gets its own, the auditors of all associations, and the network's exam office.
  * "hasOperations" says only whether operations has anyone.  The question is refused if the account {needs} is
@@ -178,8 +179,11 @@ int account_team_answer(void *service, struct wf_worker *worker, const ProtobufC
     json_auto_t *asked = json_loads(question->json, 0, NULL);
     bool asks_everywhere = wf_flag_in(asked, "everywhere") && !wf_text_in(asked, "person")[0];
     bool gets_all_staff = asks_everywhere && strcmp(question->association, STAFF_OPS) == 0;
-    json_auto_t *team = account_team(service, gets_all_staff ? "" : question->association,
-                                     (uint32_t)wf_number_in(asked, "roles"), error);
+    const char *scope = gets_all_staff ? "" : question->association;
+    json_auto_t *team =
+        wf_flag_in(asked, "leftContacts")
+            ? account_left_contacts(service, scope, error)
+            : account_team(service, scope, (uint32_t)wf_number_in(asked, "roles"), error);
     const char *person = wf_text_in(asked, "person");
     if (team && person[0] && keep_accounts_of(service, question->association, person, team, error))
         return -1;
