@@ -111,5 +111,5 @@ others:
   ask for something: >
     application.confirmation.requested application.rater.reminded endorse.renewal.reminded endorse.renewal.link.wanted
     endorse.standing.indexed endorse.badge.asked endorse.rating.view endorse.rating.begun endorse.rating.draft.saved
-    endorse.rating.link.renewed
-  settle an item of Today: endorse.staff.reversal.accepted
+    endorse.rating.link.renewed endorse.person.history.claimed
+  settle an item of Today: endorse.staff.reversal.accepted endorse.staff.history.dismissed

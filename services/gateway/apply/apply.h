@@ -24,7 +24,8 @@ struct visit {
     const struct wf_edition *edition;
     wf_date today;
     const char *home; /* "/my/<association>" */
-    json_t *people;   /* who have the address (intake/read/read_own.c) */
+    json_t *records;  /* all that have the address (intake/read/read_own.c) */
+    json_t *people;   /* those of them with an application or an endorsement */
     json_t *person;   /* the one who is meant; NULL for a newcomer */
     json_t
         *model; /* the page keeps it.  With an application, it has the members of own_members.def */
@@ -48,6 +49,8 @@ bool apply_open_site(struct page *page, struct visit *visit);
 bool apply_open(struct page *page, struct visit *visit);
 void apply_set_session(const struct visit *visit, const struct apply_session *session);
 void apply_act_as(struct visit *visit, const char *person);
+/* After apply_done(): from the next page on, the session is that of this one of `records`. */
+void apply_choose(const struct visit *visit, const char *person);
 /* Emails a link that signs in, and with a `move` (wf_sign_in.h) changes an address.  False: not yet, or the form has a
  * problem. */
 bool apply_mail_link(struct visit *visit, const char *email, const char *move);
@@ -91,6 +94,13 @@ const char *apply_state_words(const struct visit *visit, const char *state);
 
 /* apply_steps.c: what an application with the members of own_members.def still owes, for pay_begin(). */
 json_t *apply_fees_owed(struct page *page, const json_t *file);
+
+/* ---- apply_newcomer.c: the questions about who starts an application ---- */
+
+/* If the form asks for a name, makes `visit->person` the record that it means, or NULL for a new one. */
+void apply_settle_applicant(struct visit *visit);
+/* The claim to an earlier record, as the data of its event.  NULL: the form makes none. */
+json_t *apply_read_history(struct visit *visit);
 
 /* ---- apply_file.c ---- */
 

@@ -1,7 +1,7 @@
 /* Three pages of someone who is signed in at /my/<association>: apply_home() lists their applications and
  * endorsements, apply_details() changes their name, residence, and email address, and apply_begin() starts an
- * application.  A newcomer has no record in intake (visit->person is NULL) until they start their first application.
- * If a portal keeps the record ("is_portals"), the name and the address cannot be changed here. */
+ * application.  A newcomer has no record in intake (visit->person is NULL) until they start their first application,
+ * or say that one with their address is theirs.  If a portal keeps the record ("is_portals"), the name and the address cannot be changed here. */
 #include "apply_trainings.h"
 
 #include "page_mail.h"
@@ -27,26 +27,20 @@ static json_t *with_titles(struct visit *visit, const char *list)
     return rows;
 }
 
-static void choose_person(struct visit *visit)
-{
-    struct page *page = visit->page;
-    struct apply_session session = *page->session;
-    (void)g_strlcpy(session.chosen, page_field(page, "person"), sizeof session.chosen);
-    apply_done(visit, "", NULL);
-    apply_set_session(visit, &session);
-}
-
 void apply_home(struct page *page)
 {
     struct visit visit;
     if (!apply_open(page, &visit))
         return;
     if (page->web.is_post) {
-        choose_person(&visit);
+        apply_done(&visit, "", NULL);
+        apply_choose(&visit, page_field(page, "person"));
         return;
     }
     if (json_array_size(visit.people) > 1)
         wf_put(visit.model, "sharing", json_pack("{s:O}", "people", visit.people));
+    if (!visit.person && json_array_size(visit.people) == 0)
+        wf_put(visit.model, "records", THOSE_IN(one, visit.records, wf_text_in(one, "name")[0]));
     wf_put_flag(visit.model, "must_choose", !visit.person && json_array_size(visit.people) > 1);
     wf_put_flag(visit.model, "is_known", visit.person);
     wf_put(visit.model, "applications", json_incref(with_titles(&visit, "applications")));
@@ -61,8 +55,7 @@ void apply_home(struct page *page)
 
 static bool may_rename(const struct visit *visit)
 {
-    return !wf_required_flag(visit->person, "is_portals") &&
-           !wf_flag_in(visit->person, "is_endorsed");
+    return !visit->person || wf_required_flag(visit->person, "may_rename");
 }
 
 /* The prefix of region codes in the association's country, such as "US-". */
@@ -94,11 +87,10 @@ static bool send_to_person(struct visit *visit, const char *id, enum wf_message 
                                         .data = data});
 }
 
-/* Begins the record of a newcomer.  Their letters follow the language of the page. */
-static bool save_details(struct visit *visit, const char *id)
+/* Begins the record of a newcomer.  Their letters follow the language of the page.  The name "" stays as it is. */
+static bool save_details(struct visit *visit, const char *id, const char *name)
 {
     struct page *page = visit->page;
-    const char *name = may_rename(visit) ? page_name_field(page, "name") : "";
     const char *region = read_region(visit);
     apply_act_as(visit, id);
     return (!name[0] ||
@@ -110,16 +102,21 @@ static bool save_details(struct visit *visit, const char *id)
                           json_pack("{s:s}", "language", wf_language_known(page->web.locale)));
 }
 
+static bool save_own_details(struct visit *visit)
+{
+    return save_details(visit, wf_text_in(visit->person, "id"),
+                        may_rename(visit) ? page_name_field(visit->page, "name") : "");
+}
+
 /* Puts the stored name and region into the model.  Call it before the form is read. */
-static void add_details(struct visit *visit)
+static void add_details(struct visit *visit, bool edits_name)
 {
     const char *region = wf_text_in(visit->person, "region"), *country = country_of(visit);
     const char *name = wf_text_in(visit->person, "name");
     region += g_str_has_prefix(region, country) ? strlen(country) : 0;
     wf_put_text(visit->model, "typed_name", name);
     wf_put_text(visit->model, "typed_region", region);
-    apply_merge(visit,
-                json_pack("{s:s* s:s}", "name", may_rename(visit) ? name : NULL, "region", region));
+    apply_merge(visit, json_pack("{s:s* s:s}", "name", edits_name ? name : NULL, "region", region));
     wf_put_flag(visit->model, "may_rename", may_rename(visit));
     wf_put_flag(visit->model, "needs_region", visit->edition->residents_only);
 }
@@ -136,7 +133,7 @@ static void move_address(struct visit *visit)
     struct page *page = visit->page;
     const char *email = page_address_field(page, "email");
     if ((is_changed(visit, "name", "typed_name") || is_changed(visit, "region", "typed_region")) &&
-        !save_details(visit, wf_text_in(visit->person, "id")))
+        !save_own_details(visit))
         return;
     char move[WF_MOVE_TEXT];
     wf_sign_in_move(page->gateway->person_key, wf_text_in(visit->person, "id"),
@@ -151,13 +148,14 @@ void apply_details(struct page *page)
     if (!apply_open(page, &visit))
         return;
     bool may_move = !wf_required_flag(visit.person, "is_portals");
-    add_details(&visit);
+    wf_put_flag(visit.model, "asks_name", may_rename(&visit));
+    add_details(&visit, may_rename(&visit));
     if (!visit.person)
         apply_done(&visit, "/start", NULL);
     else if (page->web.is_post && may_move &&
              (page_field(page, "move")[0] || page_field(page, "email")[0]))
         move_address(&visit);
-    else if (page->web.is_post && save_details(&visit, wf_text_in(visit.person, "id")))
+    else if (page->web.is_post && save_own_details(&visit))
         apply_done(&visit, "", TEXT_DETAILS_SAVED);
     wf_put_flag(visit.model, "may_move", may_move);
     if (!page->web.is_post && page_field(page, "sent")[0])
@@ -209,6 +207,44 @@ static bool take_way_back(struct visit *visit, json_t *data)
     return wf_flag_in(held, "by_application");
 }
 
+/* The typed name, or "" if the record has it already.  Someone who has a record need not type one. */
+static const char *read_new_name(struct visit *visit)
+{
+    const char *typed = page_field(visit->page, "name");
+    if (visit->person &&
+        (!typed[0] || g_ascii_strcasecmp(typed, wf_text_in(visit->person, "name")) == 0))
+        return "";
+    return page_name_field(visit->page, "name");
+}
+
+/* A name that only staff can change goes to them as a question, so that it is not lost. */
+static bool ask_for_name(struct visit *visit, const char *name)
+{
+    return apply_send(visit, NOTICE_GIVEN,
+                      json_pack("{s:s s:s s:s}", "topic", "NOTICE_FOR_COORDINATOR", "section",
+                                "overall", "note",
+                                page_format_text(visit->page, TEXT_NAME_WANTED, {"name", name})));
+}
+
+/* Says what happened.  It is the same whether or not an earlier record matches the claim. */
+static void show_started(struct visit *visit, const char *person, bool asks_for_name,
+                         bool has_claim)
+{
+    struct page *page = visit->page;
+    const char *news =
+        apply_in(visit, json_array_size(json_object_get(visit->person, "applications"))
+                            ? TEXT_STARTED_ANOTHER
+                            : TEXT_STARTED);
+    if (asks_for_name)
+        news = page_join(page, news, " ", apply_in(visit, TEXT_NAME_ASKED));
+    if (has_claim)
+        news = page_join(page, news, " ", apply_in(visit, TEXT_HISTORY_CLAIMED));
+    page_done(page,
+              page_format(page, "%s/applications/%s", visit->home, wf_text_in(visit->model, "id")),
+              news);
+    apply_choose(visit, person);
+}
+
 /* The IDs come from the form, so sending it twice makes one person and one application. */
 static void begin(struct visit *visit)
 {
@@ -241,12 +277,15 @@ static void begin(struct visit *visit)
     /* The button for a reinstatement has a form without the details. */
     bool has_details =
         json_array_size(page_fields(page, "region")) > 0 || !wf_flag_in(data, "returning");
-    if ((!has_details || save_details(visit, person)) &&
-        apply_send(visit, APPLICATION_REGISTERED, json_incref(data)))
-        apply_done(visit, page_format(page, "/applications/%s", wf_text_in(visit->model, "id")),
-                   json_array_size(json_object_get(visit->person, "applications"))
-                       ? TEXT_STARTED_ANOTHER
-                       : TEXT_STARTED);
+    const char *name = read_new_name(visit);
+    bool asks_for_name = name[0] && !may_rename(visit);
+    json_t *claim = apply_read_history(visit);
+    apply_act_as(visit, person);
+    if ((!has_details || save_details(visit, person, asks_for_name ? "" : name)) &&
+        (!claim || send_to_person(visit, person, WF_MESSAGE_HISTORY_CLAIMED, json_incref(claim))) &&
+        apply_send(visit, APPLICATION_REGISTERED, json_incref(data)) &&
+        (!asks_for_name || ask_for_name(visit, name)))
+        show_started(visit, person, asks_for_name, claim);
 }
 
 void apply_begin(struct page *page)
@@ -254,7 +293,8 @@ void apply_begin(struct page *page)
     struct visit visit;
     if (!apply_open(page, &visit))
         return;
-    add_details(&visit);
+    apply_settle_applicant(&visit);
+    add_details(&visit, false);
     add_ways_back(&visit);
     if (page->web.is_post)
         begin(&visit);

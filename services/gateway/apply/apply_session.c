@@ -164,6 +164,13 @@ void apply_set_session(const struct visit *visit, const struct apply_session *se
     wf_buffer_fini(&sealed);
 }
 
+void apply_choose(const struct visit *visit, const char *person)
+{
+    struct apply_session session = *visit->page->session;
+    (void)g_strlcpy(session.chosen, person, sizeof session.chosen);
+    apply_set_session(visit, &session);
+}
+
 static void refuse_form(struct page *page)
 {
     gateway_show_message(page, 400, TEXT_NOT_SAVED, TEXT_CUT_OFF, NULL);
@@ -252,10 +259,13 @@ static bool ask_session(struct visit *visit)
     json_t *answer = page_ask(page, WF_MESSAGE_SESSION_ASKED, "intake",
                               json_pack("{s:s s:I}", "email", session->sign_in.email, "number",
                                         (json_int_t)session->sign_in.number));
-    visit->people = json_object_get(answer, "people");
-    visit->person = json_array_size(visit->people) == 1
-                        ? json_array_get(visit->people, 0)
-                        : wf_array_find(visit->people, "id", session->chosen);
+    visit->records = json_object_get(answer, "people");
+    if (visit->records)
+        visit->people = page_keep(page, THOSE_IN(one, visit->records, wf_flag_in(one, "has_case")));
+    /* Others may have made a record that has no case, so it is the visitor's only once they have said so. */
+    visit->person = wf_array_find(visit->records, "id", session->chosen);
+    if (!visit->person && json_array_size(visit->people) == 1)
+        visit->person = json_array_get(visit->people, 0);
     session->person = wf_text_in(visit->person, "id");
     if (visit->person)
         apply_act_as(visit, session->person);
@@ -387,7 +397,7 @@ bool apply_mail_link(struct visit *visit, const char *email, const char *move)
            send_to_watcher(visit, WF_MESSAGE_SIGN_IN_WANTED, email, &asked.base);
 }
 
-/* Whether the first person with this address has an application or an endorsement, or is kept by a portal.  A record
+/* Whether someone with this address has an application or an endorsement, or is kept by a portal.  A record
  * alone is not enough, because anyone can have one made by naming the address as a rater's. */
 static bool is_known(struct page *page, const char *email)
 {
@@ -395,10 +405,7 @@ static bool is_known(struct page *page, const char *email)
         page_ask(page, WF_MESSAGE_SESSION_ASKED, "intake",
                  json_pack("{s:s s:I}", "email", email, "number", (json_int_t)UINT32_MAX)),
         "people");
-    const json_t *first = json_array_get(people, 0);
-    return json_array_size(json_object_get(first, "applications")) > 0 ||
-           json_array_size(json_object_get(first, "standings")) > 0 ||
-           wf_flag_in(first, "is_portals");
+    return ANY_IN(one, people, wf_flag_in(one, "has_case") || wf_flag_in(one, "is_portals"));
 }
 
 /* Mails a sign-in link.  Once a limit is reached, only a known address still gets one, from LIMIT_RESERVE.  The page

@@ -82,8 +82,8 @@ static person_rule *const transitions[PERSON_EVENT_COUNT][PERSON_STATE_COUNT] = 
 };
 
 /* STATES_FACT: the event states a fact about the person, so sending it twice changes nothing.  SHARED:
- * records that were joined into this one get a copy of the change. */
-enum { STATES_FACT = 1, SHARED = 2 };
+ * records that were joined into this one get a copy of the change.  STAYS_HERE: no portal and no other record hears of it. */
+enum { STATES_FACT = 1, SHARED = 2, STAYS_HERE = 4 };
 static const int event_traits[PERSON_EVENT_COUNT] = {
     [PERSON_EVENT_NAME] = STATES_FACT | SHARED,
     [PERSON_EVENT_ADDRESS] = STATES_FACT | SHARED,
@@ -107,6 +107,8 @@ static const int event_traits[PERSON_EVENT_COUNT] = {
     [PERSON_EVENT_SAID] = SHARED,
     [PERSON_EVENT_READER_AMENDED] = SHARED,
     [PERSON_EVENT_IMPORT_UNDONE] = SHARED,
+    [PERSON_EVENT_HISTORY_CLAIMED] = STAYS_HERE,
+    [PERSON_EVENT_HISTORY_DISMISSED] = STAYS_HERE,
 };
 
 /* True if the event changed nothing but `keeper`, `known`, `arrivals`, or `state`.  It sets those back for the
@@ -184,6 +186,8 @@ static void finish(struct person_work *work, const struct person_state *before)
     if (person_only_reads(after)) /* an invited exam reader is hidden from all associations */
         return;
     if (person_only_orders_join(work->event)) /* no one hears of it, so an Undo leaves no trace */
+        return;
+    if (traits & STAYS_HERE)
         return;
     person_note_time(work);
     person_follow_corrections(work, before);

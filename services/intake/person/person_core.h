@@ -91,6 +91,11 @@ struct person_contact { /* as one association entered it, sealed; "": it has non
     char association[32];
     char phone[WF_SEALED_MAX(40) + 1], postal[WF_SEALED_MAX(200) + 1];
 };
+struct person_history_claim { /* a newcomer's unverified word that an earlier record is theirs */
+    char association[32];     /* "": no claim is open */
+    char name[WF_SEALED_MAX(200) + 1], email[WF_SEALED_MAX(254) + 1]; /* sealed; "": not given */
+    wf_time at;
+};
 struct person_enrolment {
     char association[32];
     int32_t category, age_line;
@@ -335,6 +340,7 @@ struct person_state {
     struct person_recognition recognitions[PERSON_RECOGNITIONS];
     struct person_pick pick;
     struct person_join_order join_order;
+    struct person_history_claim history_claim;
     int32_t contact_count;
     struct person_contact contacts[PERSON_CONTACTS];
     struct person_known known;
@@ -435,6 +441,7 @@ struct person_event {
             char association[32], id[WF_ID_MAX + 1];
             char text[WF_SEALED_MAX(2000) + 1]; /* "": it is removed */
         } remark;
+        struct person_history_claim history_claim;
         struct person_enrolment enrolment;
         struct person_amendment amendment;
         wf_time sent_at; /* BOUNCED: of the letter */
@@ -614,6 +621,11 @@ int32_t person_find_activity_by_sent_id(const struct person_state *state, const 
 bool person_hours_are_same(const struct person_activity *a, const struct person_activity *b);
 /* True if the event would change an entry of hours that is on record. */
 bool person_edits_hours(const struct person_state *state, const struct person_event *event);
+/* False if only staff or the record's portal may change its name. */
+bool person_may_rename_self(const struct person_state *state);
+/* True if `stays` goes on under the email address of `joined`, a record that ends in it. */
+bool person_takes_claimants_address(const struct person_state *stays,
+                                    const struct person_state *joined);
 /* True if an operator imported the person for any association. */
 bool person_is_imported(const struct person_state *state);
 /* True for the record of an exam reader whom a chief reader invited.  It is on no list, since that
@@ -630,7 +642,7 @@ const struct person_recognition *person_recognition_at(const struct person_state
 /* Why this record cannot be joined into another, whoever asks; PERSON_REASON_COUNT if it can. */
 enum person_reason_id person_why_cannot_be_joined(const struct person_state *state);
 /* A number that changes with what staff weigh before a join: the statuses of the endorsements at the actor's
- * association, a death, and other joins. */
+ * association, a death, other joins, and an open claim to an earlier record. */
 int64_t person_holdings(const struct person_state *state, const char *actor);
 /* When the wait of a join that staff ordered ends, or WF_NEVER. */
 wf_time person_join_due(const struct person_state *state);

@@ -91,6 +91,14 @@ DECODING(contact, PersonContactChanged)
     event->is.contact.removes = from->removes;
 }
 
+DECODING(history, HistoryClaimed)
+{
+    struct person_history_claim *claim = &event->is.history_claim;
+    PAYLOAD_FIELD(reader, claim->association, history_claimed, from, association);
+    PAYLOAD_FIELD(reader, claim->name, history_claimed, from, earlier_name);
+    PAYLOAD_FIELD(reader, claim->email, history_claimed, from, earlier_email);
+}
+
 DECODING(remark, PersonNoted)
 {
     PAYLOAD_FIELD(reader, event->is.remark.association, person_noted, from, association);
@@ -588,6 +596,8 @@ static const struct decoding decodings[WF_MESSAGE_COUNT] = {
     [WF_MESSAGE_PERSON_JOINING] = {decode_joining, PERSON_EVENT_JOINING},
     [WF_MESSAGE_JOIN_UNDONE] = {decode_join_undone, PERSON_EVENT_JOIN_UNDONE},
     [WF_MESSAGE_REVERSAL_ACCEPTED] = {decode_staff_act, PERSON_EVENT_REVERSAL_ACCEPTED},
+    [WF_MESSAGE_HISTORY_CLAIMED] = {decode_history, PERSON_EVENT_HISTORY_CLAIMED},
+    [WF_MESSAGE_HISTORY_DISMISSED] = {decode_staff_act, PERSON_EVENT_HISTORY_DISMISSED},
     [WF_MESSAGE_PERSON_SAID] = {decode_said, PERSON_EVENT_SAID},
     [WF_MESSAGE_PROVIDER_ASKED] = {decode_provider_asked, PERSON_EVENT_PROVIDER_ASKED},
     [WF_MESSAGE_PROVIDER_TOLD] = {decode_provider_told, PERSON_EVENT_PROVIDER_TOLD},

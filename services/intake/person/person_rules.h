@@ -61,6 +61,11 @@ void person_follow_corrections(struct person_work *work, const struct person_sta
 void person_take_corrections(struct person_state *after, const struct person_state *joined);
 person_rule person_rule_accept_reversal;
 
+/* ---- person_history_claim_core.c ---- */
+person_rule person_rule_claim_history, person_rule_dismiss_history;
+/* Ends the claim that is open at the association, or with NULL at any. */
+void person_end_history_claim(struct person_state *state, const char *association);
+
 /* ---- person_phone_and_notes_core.c ---- */
 /* Sets an association's phone number and mailing address; two "" remove them.  False: no room. */
 bool person_set_contact(struct person_state *state, const struct person_contact *contact);

@@ -256,6 +256,12 @@ void person_format_event(const void *event, const char *locale, struct wf_buffer
     case PERSON_EVENT_REVERSAL_ACCEPTED:
         wf_buffer_text(out, TEXT_REVERSAL_ACCEPTED);
         break;
+    case PERSON_EVENT_HISTORY_CLAIMED:
+        wf_buffer_text(out, TEXT_HISTORY_CLAIMED);
+        break;
+    case PERSON_EVENT_HISTORY_DISMISSED:
+        wf_buffer_text(out, TEXT_HISTORY_DISMISSED);
+        break;
     case PERSON_EVENT_SAID:
         wf_format_text(out, TEXT_SAID, {"record", person_event->meta.from.id});
         break;

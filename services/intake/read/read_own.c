@@ -68,8 +68,8 @@ static json_t *person_json(const struct read_asked *asked, const struct person_e
     }
     return json_pack("{s:s s:s s:s s:s s:s s:b s:b s:o s:[]}", "id", entry->id, "name", entry->name,
                      "email", entry->email, "region", state->region, "language", state->language,
-                     "is_portals", state->keeper[0] != '\0', "is_endorsed",
-                     state->standing_count > 0, "standings", standings, "applications");
+                     "is_portals", state->keeper[0] != '\0', "may_rename",
+                     person_may_rename_self(state), "standings", standings, "applications");
 }
 
 static int gather_people(const struct read_asked *asked, const char *email, json_t *people,
@@ -94,24 +94,16 @@ static int gather_people(const struct read_asked *asked, const char *email, json
                                  &(struct gathering){asked->intake, people}, error);
 }
 
-static bool has_case(const json_t *person)
-{
-    return json_array_size(json_object_get(person, "standings")) > 0 ||
-           json_array_size(json_object_get(person, "applications")) > 0;
-}
-
-/* Lists the people with this address.  Anyone can enter an address for a rater, so records without
- * a case are left out if one has a case. */
 static json_t *rows_of(json_t *people)
 {
     json_t *rows = json_array(), *person = NULL;
     const char *id = NULL;
-    bool any_has_case = false;
-    json_object_foreach(people, id, person) any_has_case |= has_case(person);
     json_object_foreach(people, id, person)
     {
-        if (has_case(person) || !any_has_case)
-            (void)json_array_append(rows, person);
+        wf_put_flag(person, "has_case",
+                    json_array_size(json_object_get(person, "standings")) > 0 ||
+                        json_array_size(json_object_get(person, "applications")) > 0);
+        (void)json_array_append(rows, person);
     }
     return rows;
 }

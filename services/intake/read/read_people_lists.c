@@ -79,7 +79,8 @@ static GPtrArray *entries_with_notices(const struct viewing *viewing)
     for (guint i = 0; i < all->len; i++) {
         const struct person_entry *entry = all->pdata[i];
         if ((json_object_get(entry->sanctions_elsewhere, viewing->association) ||
-             json_object_get(entry->reversals, viewing->association)) &&
+             json_object_get(entry->reversals, viewing->association) ||
+             g_strcmp0(entry->history_claimed_at, viewing->association) == 0) &&
             person_entry_is_known_at(entry, viewing->association))
             g_ptr_array_add(entries, all->pdata[i]);
     }
@@ -114,7 +115,7 @@ static GPtrArray *entries_near(const struct viewing *viewing, const char *typed,
  *   {quoted}         those whose application or invoice has the typed number
  *   {besides}        viewing_other_records() of that person
  *   {onNoList}       the raters and others whom its portal entered, who have a page but are on none of its lists
- *   {withNotices}    those of whose sanction elsewhere, or of whose reversed correction, the association is told
+ *   {withNotices}    those with a sanction elsewhere, a reversed correction, or a claim to an earlier record
  * These narrow the result:
  *   {once}           a linked record is replaced by its person's entry
  *   {diedElsewhere}  only those whose death the association has not recorded itself

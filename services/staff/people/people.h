@@ -153,6 +153,17 @@ page_f person_copy_page, person_copy_download, person_credential_download, perso
 page_f person_undo_join, person_joins_today;
 /* person_reversals.c: a new array with a model for each correction of this person that a portal has changed back. */
 json_t *people_reversals(struct page *page, const json_t *person);
+/* What the person's page and the result of a join both show. */
+json_t *person_summary_model(struct page *page, const json_t *person);
+/* Adds the records that were joined into this one, and to the model's "files" their applications, which still carry the ID
+ * of the record that they were made under. */
+void person_add_ended(struct page *page, json_t *model, const json_t *person);
+/* person_history_claims.c: the rows of the other records that match `typed`, or if that is "" the person's claim or name.
+ * NULL: not yet. */
+const json_t *person_join_candidates(struct page *page, const json_t *person, const char *typed);
+/* Adds "claim" if the person says that they have an earlier record. */
+void person_add_history_claim(struct page *page, json_t *model, const json_t *person);
+void person_history_claim_today(struct page *page, struct staff_todo todo);
 /* person_join_orders.c: a new array with a model for each join of this record that waits or has failed. */
 json_t *person_join_orders(struct page *page, const char *id);
 page_f lists_page, lists_download, workbook_download, figures_page, figures_explained_page,

@@ -25,6 +25,7 @@ static const enum need needs[PERSON_EVENT_COUNT] = {
         NEEDS_NOTHING, /* it only restores what the association replaced */
     [PERSON_EVENT_CONTACT] = NEEDS_AUTHORITY,
     [PERSON_EVENT_REMARK] = NEEDS_AUTHORITY,
+    [PERSON_EVENT_HISTORY_DISMISSED] = NEEDS_AUTHORITY,
     [PERSON_EVENT_MEMBERSHIP_VERIFIED] = NEEDS_CASE,
     [PERSON_EVENT_MEMBERSHIP_EXPIRED] = NEEDS_CASE,
     [PERSON_EVENT_STANDING_FACT] = NEEDS_CASE,
@@ -53,6 +54,8 @@ static const char *association_of(const struct person_event *event)
         return event->is.contact.texts.association;
     case PERSON_EVENT_REMARK:
         return event->is.remark.association;
+    case PERSON_EVENT_HISTORY_CLAIMED:
+        return event->is.history_claim.association;
     case PERSON_EVENT_ENROLLED:
         return event->is.enrolment.association;
     case PERSON_EVENT_VERIFIED:
@@ -151,9 +154,20 @@ static bool is_erased_for(const struct person_state *state, const struct person_
     return is_erased && !is_still_known;
 }
 
+/* A name stands on certificates, and on the ratings and supervision that its record gave.  Those keep no copy of it, so
+ * whoever inherits a mailbox could otherwise put their own name on them.  A joined record may have given some too. */
+bool person_may_rename_self(const struct person_state *state)
+{
+    bool has_helped = state->known.named_count > 0 || state->pages || state->other_count > 0 ||
+                      ANY(link, links, state,
+                          link->role == LINKED_RATER || link->role == LINKED_PROVIDER ||
+                              link->role == LINKED_SUPERVISED);
+    return !state->keeper[0] && state->standing_count == 0 &&
+           (!has_helped || state->name.length == 0);
+}
+
 /* An applicant may enter a new rater's or supervisor's name and address, and otherwise change only
- * their own record, at the association where they signed in.  A keeper locks their name and address,
- * and a standing locks their name. */
+ * their own record, at the association where they signed in.  A keeper locks their name and address. */
 static bool applicant_may(const struct person_state *state, const struct person_event *event)
 {
     bool is_name = event->kind == PERSON_EVENT_NAME;
@@ -164,7 +178,8 @@ static bool applicant_may(const struct person_state *state, const struct person_
         return is_own && state->state == PERSON_KNOWN;
     if (person_is_same_text(is_name ? &state->name : &state->email, &event->is.sealed))
         return true;
-    if (state->keeper[0] || state->state == PERSON_JOINED || (is_name && state->standing_count > 0))
+    if (state->keeper[0] || state->state == PERSON_JOINED ||
+        (is_name && !person_may_rename_self(state)))
         return false;
     /* In someone else's record, an applicant may only fill in what is missing, and only while it has no name. */
     return is_own || (state->name.length == 0 && (is_name || state->email.length == 0));
@@ -196,6 +211,8 @@ enum person_reason_id person_admit(const struct person_state *state,
         return PERSON_REASON_NONE;
     if (event->kind == PERSON_EVENT_JOIN_UNDONE) /* its rule checks whose order it is */
         return PERSON_REASON_NONE;
+    if (event->kind == PERSON_EVENT_HISTORY_CLAIMED && !wf_is_applicant(actor))
+        return PERSON_REASON_NOT_OWN_WORD;
     if (event->kind == PERSON_EVENT_PICKED)
         return may_pick(state, event) ? PERSON_REASON_NONE : PERSON_REASON_NOT_OWN_WORD;
     /* No one can turn a pick into a person, and only its association's staff answer it. */

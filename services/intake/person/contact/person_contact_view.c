@@ -1,5 +1,5 @@
 /* Gathers what a person's page shows beside the record itself: the mailing address and phone number that one
- * association keeps, decrypted, and the records that were joined into this one. */
+ * association keeps, and their claim to an earlier record, all decrypted, and the records that were joined into this one. */
 #include "person_contact_view.h"
 
 #include "intake.h"
@@ -46,5 +46,12 @@ int person_open(const struct intake *intake, const char *association,
         return 0;
     const struct person_contact *contact = person_contact_at(state, association);
     wf_put(opened, "ended", ended_json(intake, association, entry->id));
+    const struct person_history_claim *claim = &state->history_claim;
+    if (strcmp(claim->association, association) == 0) {
+        wf_put_number(opened, "claimedAt", claim->at);
+        if (put_opened(intake, opened, "claimedName", claim->name, error) ||
+            put_opened(intake, opened, "claimedEmail", claim->email, error))
+            return -1;
+    }
     return contact ? put_opened(intake, opened, "phone", contact->phone, error) : 0;
 }

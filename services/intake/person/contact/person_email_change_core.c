@@ -128,12 +128,14 @@ static const char *association_of_both(const struct person_state *surviving,
     return found;
 }
 
-/* After a join, emails the ended record's address if it differs, since it is no longer used.  `before` is the
- * surviving record before the join, and `joined` is the record that ended. */
+/* After a join, emails the address that is no longer used, if the two differ.  `before` is the surviving record before
+ * the join, and `joined` is the record that ended. */
 static void notify_joined_address(struct person_work *work, const struct person_state *before)
 {
     const struct person_state *joined = &work->event->joined;
-    if (!may_be_written_to(joined) || person_is_same_text(&joined->email, &work->after->email))
+    const struct person_state *unused =
+        person_takes_claimants_address(before, joined) ? before : joined;
+    if (!may_be_written_to(unused) || person_is_same_text(&unused->email, &work->after->email))
         return;
     char *association = person_push(work, PERSON_NOTIFY_FORMER, 0)->association;
     /* An association that knows both records is tried first, since either record may have begun at one that never

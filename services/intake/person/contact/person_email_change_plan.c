@@ -89,5 +89,8 @@ void person_address_plan(const struct intake *intake, const struct person_state 
         send_letter(plan, person,
                     effect->association[0] ? effect->association : intake->exam_office,
                     event->kind == PERSON_EVENT_SAID ? "records-joined" : "address-changed",
-                    event->kind == PERSON_EVENT_SAID ? &event->joined.email : &before->email);
+                    event->kind == PERSON_EVENT_SAID &&
+                            !person_takes_claimants_address(before, &event->joined)
+                        ? &event->joined.email
+                        : &before->email);
 }

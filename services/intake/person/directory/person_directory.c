@@ -590,6 +590,7 @@ static void free_entry(void *item)
     json_decref(entry->sanctions_elsewhere);
     json_decref(entry->reversals);
     g_free(entry->join_order);
+    g_free(entry->history_claimed_at);
     free_ended(entry->ended);
     g_free(entry);
 }
@@ -726,6 +727,8 @@ static void put_entry(const struct intake *intake, const struct wf_person_card *
     entry->sanctions_elsewhere = person_sanction_notices(intake, &directory->state);
     entry->reversals = person_reversals(&directory->state);
     entry->joined = g_strdup(directory->state.joined);
+    if (directory->state.history_claim.at)
+        entry->history_claimed_at = g_strdup(directory->state.history_claim.association);
     if (directory->state.join_order.into[0])
         entry->join_order = g_memdup2(&directory->state.join_order, sizeof *entry->join_order);
     entry->addresses = g_ptr_array_ref(addresses);
@@ -960,6 +963,7 @@ void person_directory_plan(struct wf_plan *plan, const char *id, const struct pe
         person_sanction_notices_may_differ(before, after) ||
         memcmp(before->known.corrections, after->known.corrections, // NOLINT
                sizeof after->known.corrections) != 0 ||
+        before->history_claim.at != after->history_claim.at ||
         before->join_order.due != after->join_order.due ||
         before->join_order.asked_at != after->join_order.asked_at ||
         strcmp(fingerprint_ties(before, &ties_before), fingerprint_ties(after, &ties_after)) != 0)

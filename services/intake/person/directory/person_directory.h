@@ -56,7 +56,9 @@ struct person_entry {
     struct person_pick *pick;   /* NULL unless the record is a pick */
     /* By association, the others' sanctions that it is told of, as [{association, toldAt}].  NULL: none. */
     json_t *sanctions_elsewhere;
-    json_t *reversals;                    /* as person_reversals() gives them */
+    json_t *reversals; /* as person_reversals() gives them */
+    char *
+        history_claimed_at; /* the association where their claim to an earlier record waits, or NULL */
     struct person_join_order *join_order; /* NULL unless one waits or has failed */
 };
 

@@ -156,6 +156,7 @@ struct wf_verdict person_erase_all(struct person_work *work)
     after->membership_count = after->enrolment_count = 0;
     memset(after->contacts, 0, sizeof after->contacts);
     after->contact_count = 0;
+    person_end_history_claim(after, NULL);
     memset(after->recognitions, 0, sizeof after->recognitions);
     after->recognition_count = 0;
     memset(after->sanctions, 0, sizeof after->sanctions);
@@ -261,6 +262,7 @@ static void erase_at(struct person_work *work, struct person_erasure *erasure)
     hand_on_membership(work, association);
     DROP_AT(after->enrolments, after->enrolment_count, association);
     DROP_AT(after->contacts, after->contact_count, association);
+    person_end_history_claim(after, association);
     DROP_AT(after->recognitions, after->recognition_count, association);
     end_spans(work, association);
     DROP_AT(after->sanctions, after->sanction_count, association);

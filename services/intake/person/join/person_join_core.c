@@ -34,7 +34,8 @@ wf_time person_join_due(const struct person_state *state)
 /* Each count has four bits.  The statuses take the first eight places. */
 int64_t person_holdings(const struct person_state *state, const char *actor)
 {
-    int64_t counts = (int64_t)state->other_count << 32 | (int64_t)(state->death_count > 0) << 36;
+    int64_t counts = (int64_t)state->other_count << 32 | (int64_t)(state->death_count > 0) << 36 |
+                     (int64_t)(state->history_claim.at != 0) << 40;
     FOR_EACH (standing, standings, state) {
         if (wf_is_staff_of(actor, standing->association))
             counts += (int64_t)1 << 4 * (standing->status & 7);
@@ -308,6 +309,9 @@ struct wf_verdict person_rule_take_over(struct person_work *work)
     if (after->reader[0] && joined->reader[0] && strcmp(after->reader, joined->reader) != 0)
         person_push(work, PERSON_END_READER, 0); /* or they could read one paper twice */
     person_take_claims(after, joined);
+    if (person_takes_claimants_address(after, joined))
+        person_set_address(work, &joined->email);
+    person_end_history_claim(after, NULL);
     take_missing_details(after, joined);
     person_take_corrections(after, joined);
     person_take_contacts(after, joined);
@@ -398,6 +402,7 @@ struct wf_verdict person_rule_end_in(struct person_work *work)
     /* An order to end in a third record stays, so that staff learn that it has failed. */
     if (strcmp(after->join_order.into, work->event->is.join.person) == 0)
         memset(&after->join_order, 0, sizeof after->join_order);
+    person_end_history_claim(after, NULL);
     after->state = PERSON_JOINED;
     memcpy(after->joined, work->event->is.join.person, sizeof after->joined);
     person_push(work, PERSON_SEND_ALL, 0);

@@ -455,6 +455,8 @@ static void todo_notices(struct page *page)
                                   .name = people_name(page, person)};
         todo_sanctions_elsewhere(page, person, todo);
         todo_reversals(page, person, todo);
+        if (wf_flag_in(person, "claimsHistory"))
+            person_history_claim_today(page, todo);
     }
 }
 

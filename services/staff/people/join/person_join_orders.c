@@ -1,8 +1,8 @@
 /* Joins that staff have ordered.  Like an erasure, one can be undone until it is due, and is shown meanwhile on Today
  * and on the pages of both records.  One that could not be carried out stays there until it is dismissed. */
-#include "people.h"
+#include "people/people.h"
 
-#include "people_texts.def"
+#include "people/people_texts.def"
 
 static json_t *order_model(struct page *page, const json_t *row)
 {
