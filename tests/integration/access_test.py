@@ -291,6 +291,11 @@ class House:
         self.tell("person.name.changed", f"person/{twin}", displayName=f"{person} {NAME}")
         self.tell("membership.verified", f"person/{twin}", association=HOME, untilOn=f"{YEAR + 1}-12-31")
 
+    def step_claim(self, person):
+        """They say that they have an earlier record."""
+        claim = {"association": HOME, "earlierName": f"Earlier {NAME}"}
+        assert self.owners.send_as_applicant(HOME, person, "HISTORY_CLAIMED", f"intake/person/{person}", claim).word == "ok"
+
     def step_complete(self, application):
         for code in set(self.portals["portal"].get(f"/v1/applications/{application}").json["missing"]):
             self.tell("application.exception.granted", f"application/{application}", exceptionId=code, requirement=code,

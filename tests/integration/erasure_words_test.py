@@ -23,6 +23,7 @@ import openpyxl
 from bad_morning import damage
 from desk_house import Reader, sheet
 from exam_installation import ASSOCIATION, PLAIN, PORTAL, ExamInstallation
+from owners import Owners
 from portals import HttpPortal, fetch
 from story import application
 from system import ROOT, wait_until
@@ -221,6 +222,9 @@ def work_on_her_standing(system, robin, case):
         form = good(robin.post(BASE + "/renewals/extend", person=people, until=cast.day(-60 - min(len(people), 3)), reason=word("deed.reason")))
         assert "more time" in form.text.lower(), form
     good(robin.post(f"{BASE}/people/{case.person}/note", note=word("person_noted.note")))
+    with contextlib.closing(Owners(system)) as owners:
+        claim = {"association": ASSOCIATION, "earlierName": word("history_claimed.earlier_name"), "earlierEmail": word("history_claimed.earlier_email")}
+        assert owners.send_as_applicant(ASSOCIATION, case.person, "HISTORY_CLAIMED", f"intake/person/{case.person}", claim).word == "ok"
     add_document(robin, f"{BASE}/people/{case.person}")
     good(robin.post(f"{BASE}/people/{case.person}/address", phone=word("person_contact_changed.phone") + " 5",
                     postal=word("person_contact_changed.postal")))

@@ -1,6 +1,6 @@
 # The guide and the pages that it links to become templates, which are embedded with the guide's pictures.
 set(help_pages deploy/manual/coordinators.md deploy/manual/glossary.md)
-foreach(page account books leaving switching transfers undo)
+foreach(page account books identity leaving switching transfers undo)
   list(APPEND help_pages deploy/manual/help/${page}.md)
 endforeach()
 list(TRANSFORM help_pages PREPEND ${CMAKE_SOURCE_DIR}/)
