@@ -186,7 +186,7 @@ def facts():
 
 def people_read():
     """The same as below for those who read people and standings.  Other members come from renewal's lists and the shared domain code."""
-    makers = code(r"services/staff/(people/(account/|notices/|payment/|workbook/)?)?\w+\.(c|def)|common/(web/page|domain|import|wire)/.*\.(c|def)|services/renewal/\w+/standing_(board_figures|staff_lists|join_trial|log|roster)\.c"
+    makers = code(r"services/staff/(people/(account/|join/|notices/|payment/|workbook/)?)?\w+\.(c|def)|common/(web/page|domain|import|wire)/.*\.(c|def)|services/renewal/\w+/standing_(board_figures|staff_lists|join_trial|log|roster)\.c"
                   r"|services/intake/(bulk/bulk_views|.*/person_(log|import_ids|visible_names)|.*/application_briefs|read/read_(files|held_person|people_\w+)|(.*/)?(account|own_case)/\w+)\.c")
     known = set(re.findall(r'"(\w+)"', re.sub(READING, "", makers)))
     known |= {name for record in ("application", "person", "standing") for _, name, audiences in members(record) if "COORDINATOR" in " ".join(audiences)}
