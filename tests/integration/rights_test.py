@@ -15,6 +15,7 @@ from portals import HttpPortal, cloud_event
 from remedy import remedy
 from renewal_office import ASSOCIATION, email_of, open_office, stranger
 from story import go_to_renewal_season
+from supervisor_pick_test import pick
 from system import PATIENCE, System, wait_until
 from uploads import stored, upload
 from workspace import Member, Workspace
@@ -551,8 +552,9 @@ def a_provider_waits_and_an_erasure_lists_their_records(office, sam):
         assert (waits in page.text) == asks and email_of(sam) not in page.html, page.text
 
     def add(month, name, email=""):
-        sees(own.get(link + "/hours").submit("Save", topic="Reflective supervision", amount="4", supervisor=name, supervisor_email=email,
-                                             **{"from": f"{office.year}-{month}-01"}), "Your hours are saved")
+        page = own.get(link + "/hours").submit("Save", topic="Reflective supervision", amount="4", supervisor=name, supervisor_email=email,
+                                               **{"from": f"{office.year}-{month}-01"})
+        sees(pick(page, "Save", -1) if name == sam and not email else page, "Your hours are saved")
 
     def check():
         return office.get("/today").follow(question).follow(ben).follow("Check ")
