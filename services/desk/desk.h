@@ -148,7 +148,7 @@ void desk_seat_page(struct page *page, const struct desk_seat *seat,
 
 /* ---- the pages of desk_routes.def, and a redactor's home page ---- */
 page_f serve_front, serve_sign_in, serve_sign_in_post, serve_address_post, serve_link_post,
-    serve_details, serve_sign_out, serve_seat, serve_seat_post, serve_print, serve_check,
-    serve_checks;
+    serve_details, serve_copy, serve_sign_out, serve_seat, serve_seat_post, serve_print,
+    serve_check, serve_checks;
 
 #endif

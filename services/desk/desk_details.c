@@ -1,8 +1,9 @@
-/* A reader's own details.  Intake has them, and the desk stores none.  See SPEC.md, "Pages". */
+/* A reader's own details, and their copy of them.  Intake has them, and the desk stores none.  See SPEC.md, "Pages". */
 #include "desk.h"
 
 #include "page_merge.h"
 #include "wf_names.h"
+#include "wf_own_data_page.h"
 #include "wf_reader_form.h"
 
 enum {
@@ -56,18 +57,23 @@ static void save(struct page *page)
                                                 .second = TEXT_DETAILS_SAVED_MORE});
 }
 
-static void show_details(struct page *page)
+/* NULL: they have not come, or the page has answered. */
+static json_t *ask_details(struct page *page)
 {
     struct page_call call = call_about_reader(page, WF_MESSAGE_READER_DETAILS_ASKED, json_object());
     const struct page_answer *answer = page_query(page, &call);
-    if (!answer->is_ok) {
-        if (answer->reply == WF_REPLY_NOT_FOUND)
-            page_done(page, "/", NULL);
-        else if (answer->has_come)
-            desk_show_again(page);
-        return;
-    }
-    json_t *model = json_copy(answer->json);
+    if (answer->is_ok)
+        return answer->json;
+    if (answer->reply == WF_REPLY_NOT_FOUND)
+        page_done(page, "/", NULL);
+    else if (answer->has_come)
+        desk_show_again(page);
+    return NULL;
+}
+
+static void show_details(struct page *page, json_t *details)
+{
+    json_t *model = json_copy(details);
     wf_put_text(model, "seen_fields",
                 page_merge(page, json_pack("{s:s s:s}", "people", wf_text_in(model, "knownPeople"),
                                            "workplaces", wf_text_in(model, "workplaces"))));
@@ -82,13 +88,30 @@ static void show_details(struct page *page)
               page_has_problems(page) ? TEXT_TITLE_PROBLEM : TEXT_TITLE_DETAILS, model);
 }
 
-void serve_details(struct page *page)
+static void send_copy(struct page *page, json_t *details)
 {
+    json_auto_t *copy = wf_own_data_of_reader(json_object_get(details, "held"));
+    wf_own_data_send(page, copy, wf_text_in(json_object_get(copy, "examWork"), "name"));
+}
+
+static void serve_to_reader(struct page *page, void (*serve)(struct page *page, json_t *details))
+{
+    json_t *details = NULL;
     if (desk_visit(page) == DESK_UNKNOWN)
         desk_show_again(page);
     else if (page->visitor == DESK_STRANGER || page->pass[0] ||
              (page->web.is_post && !desk_form_is_ours(page)))
         desk_show_denied(page);
-    else
-        show_details(page);
+    else if ((details = ask_details(page)))
+        serve(page, details);
+}
+
+void serve_details(struct page *page)
+{
+    serve_to_reader(page, show_details);
+}
+
+void serve_copy(struct page *page)
+{
+    serve_to_reader(page, send_copy);
 }

@@ -147,7 +147,7 @@ def who_may_change_an_enrollment(office):
 def only_the_terminal_tells_who_reads(office, one):
     exams, place = office.exams, ("--association", ASSOCIATION)
     copy = exams.doors.ctl("people", "export", one.key, *place)
-    assert copy["examWork"]["capacity"] == 9 and "read or check" not in str(copy["leftOut"]), copy
+    assert copy["examWork"]["capacity"] == 9 and "Whether you read or check" not in str(copy["leftOut"]), copy
     said = exams.said("people", "export", one.key, *place)
     assert "Your work on exams" in said and "not through association staff" in said, said
     assert "is an exam reader" in exams.said("people", "erase", one.key, *place)

@@ -277,6 +277,8 @@ def what_is_due_goes_by_itself(house, robin, case):
     assert house.office.door.get(f"/v1/applications/{case.id}/documents").json == {"documents": []}
     assert upload(house.office.door, f"applications/{case.id}", "d-2").status == 404
     sees(robin.get(case.url), case.name, "contents of this file were deleted")
+    in_book = robin.get(f"/staff/{MASS}/payments?from=2000-01-01&format=csv").html.count(case.name)
+    assert len(system.doors.ctl("people", "export", case.person, "--association", MASS)["applications"][0]["fees"]) == in_book > 0
     assert house.read(draft)["entries"] and "removedOn" not in house.read(draft)
 
 

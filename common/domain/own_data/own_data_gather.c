@@ -4,6 +4,7 @@
  * made for this copy. */
 #include "wf_own_data.h"
 
+#include "own_data_kinds.h"
 #include "wf_documents.h"
 #include "wf_format_text.h"
 #include "wf_labels.h"
@@ -47,15 +48,20 @@ static void add_renewal(struct gathering *gathering, const char *person)
     g_autofree char *id = g_strdup_printf("%s~%s", gathering->source->association->id, person);
     if (!wf_id_is_valid(id))
         return;
+    g_autofree char *to = g_strconcat("renewal/standing/", id, NULL);
     json_t *renewal =
-        ask(gathering, WF_MESSAGE_RENEWAL_READ, g_strconcat("renewal/standing/", id, NULL),
-            json_pack("{s:s}", "view", "held"));
+        ask(gathering, WF_MESSAGE_RENEWAL_READ, g_strdup(to), json_pack("{s:s}", "view", "held"));
+    json_auto_t *earlier = ask_rows(gathering, WF_MESSAGE_RENEWAL_READ, to,
+                                    json_pack("{s:s s:s}", "view", "held", "part", "cash-book"));
     if (json_array_size(json_object_get(renewal, "exceptions")) > 0 ||
         /* only intake can decrypt their texts */
         json_array_size(json_object_get(renewal, "payments")) > 0)
         renewal = ask(gathering, WF_MESSAGE_TEXTS_ASKED, g_strdup("intake"), json_incref(renewal));
-    if (json_object_size(renewal) > 0)
-        (void)json_array_append(gathering->renewals, renewal);
+    json_auto_t *whole = json_copy(renewal);
+    if (json_array_size(earlier) > 0)
+        (void)json_object_set(whole, "earlierPayments", earlier);
+    if (json_object_size(whole) > 0)
+        (void)json_array_append(gathering->renewals, whole);
 }
 
 static void add_documents(struct gathering *gathering, struct wf_documents_of of)
@@ -213,38 +219,8 @@ json_t *wf_own_data_gather(const struct wf_own_data_source *source)
         (void)json_object_set(json_object_get(data, "person"), "declineReasons", reasons);
     if (json_array_size(documents) > 0)
         (void)json_object_set(json_object_get(data, "person"), "documents", documents);
-    (void)json_object_update_new(
-        data, json_pack("{s:O s:O s:O s:[s s s s s]}", "renewals", renewals, "applications",
-                        applications, "staffActs", acts, "leftOut", TEXT_OUT_RATINGS,
-                        TEXT_OUT_REVIEWS, TEXT_OUT_EXAM, TEXT_OUT_EMAILS, TEXT_OUT_EXAM_WORK));
+    (void)json_object_update_new(data, json_pack("{s:O s:O s:O}", "renewals", renewals,
+                                                 "applications", applications, "staffActs", acts));
+    held_make_copy(data, IN_COORDINATORS);
     return data;
-}
-
-void wf_own_data_add_exam_work(json_t *data, json_t *work)
-{
-    json_t *left_out = json_object_get(data, "leftOut");
-    (void)json_object_set(data, "examWork", work);
-    for (size_t i = 0; i < json_array_size(left_out); i++) {
-        if (g_strcmp0(json_string_value(json_array_get(left_out, i)), TEXT_OUT_EXAM_WORK) == 0)
-            (void)json_array_remove(left_out, i);
-    }
-}
-
-static void drop_notes(json_t *value)
-{
-    const char *name = NULL;
-    json_t *member = NULL;
-    (void)json_object_del(value, "notes");
-    (void)json_object_del(value, "reason");
-    json_object_foreach(value, name, member) drop_notes(member);
-    for (size_t i = 0; i < json_array_size(value); i++)
-        drop_notes(json_array_get(value, i));
-}
-
-json_t *wf_own_data_without_notes(const json_t *data)
-{
-    json_t *copy = json_deep_copy(data);
-    drop_notes(copy);
-    wf_append(json_object_get(copy, "leftOut"), json_string(TEXT_OUT_NOTES));
-    return copy;
 }

@@ -1,8 +1,9 @@
 /* Puts a person's copy, the JSON of what an association holds about them, into sections of labeled lines for people to
  * read.  own_data_labels.def has the labels.  A member's name says how its value is written: one that ends in "On" is a
- * date, "Hundredths" are hours, and "Minor" is money.  The last part lists what an erasure would remove and keep. */
+ * date, "Hundredths" are hours, and "Minor" is money. own_data_kinds.def has the sections. */
 #include "wf_own_data.h"
 
+#include "own_data_kinds.h"
 #include "wf_format_text.h"
 #include "wf_labels.h"
 #include "wf_locale.h"
@@ -112,59 +113,39 @@ static void add_section(const json_t *data, const char *title, const json_t *par
         wf_append(sections, json_pack("{s:s s:O}", "title", title, "rows", rows));
 }
 
-static void add_each(const json_t *data, const char *title, const char *member, json_t *sections)
+static void add_kind(const json_t *data, const struct held_kind *kind, json_t *sections)
 {
-    const json_t *parts = json_object_get(data, member);
-    for (size_t i = 0; i < json_array_size(parts); i++)
-        add_section(data, title, json_array_get(parts, i), sections);
+    json_t *part = json_object_get(data, kind->member);
+    json_auto_t *row = json_pack("{s:O*}", kind->member, part);
+    if (kind->is_one_row || json_is_object(part)) {
+        add_section(data, kind->section, kind->is_one_row ? row : part, sections);
+        return;
+    }
+    FOR_EACH_IN (item, part)
+        add_section(data, kind->section, item, sections);
+}
+
+static json_t *kinds_section(const json_t *data)
+{
+    json_t *rows = json_array();
+    FOR_EACH_IN (kind, json_object_get(data, "kinds"))
+        wf_append(rows, json_pack("{s:s s:[s++ s++]}", "label", wf_text_in(kind, "kind"), "lines",
+                                  TEXT_SEEN_BY, ": ", wf_text_in(kind, "seenBy"), TEXT_ERASED_BY,
+                                  ": ", wf_text_in(kind, "erasedBy")));
+    return json_pack("{s:s s:o}", "title", TEXT_KINDS, "rows", rows);
 }
 
 json_t *wf_own_data_sections(const json_t *data)
 {
     json_t *sections = json_array();
-    json_auto_t *acts = json_pack("{s:O}", "staffActs", json_object_get(data, "staffActs"));
     json_auto_t *about = json_pack(
         "{s:O s:O s:O}", "associationName", json_object_get(data, "associationName"), "madeOn",
         json_object_get(data, "madeOn"), "leftOut", json_object_get(data, "leftOut"));
-    add_section(data, TEXT_PERSON, json_object_get(data, "person"), sections);
-    add_each(data, TEXT_RENEWALS, "renewals", sections);
-    add_each(data, TEXT_APPLICATION, "applications", sections);
-    add_section(data, TEXT_EXAM_WORK, json_object_get(data, "examWork"), sections);
-    add_section(data, TEXT_ACTS, acts, sections);
+    for (const struct held_kind *kind = held_kinds; kind->name; kind++) {
+        if (kind->member)
+            add_kind(data, kind, sections);
+    }
     add_section(data, TEXT_ABOUT, about, sections);
+    wf_append(sections, kinds_section(data));
     return sections;
-}
-
-/* ---- before an erasure ---- */
-
-/* Says nothing where the count is 0. */
-static void add_counted(json_t *lines, const char *text, size_t count, const char *one,
-                        const char *many)
-{
-    struct wf_buffer line = {0};
-    struct wf_value value = {"count", wf_counted(count, one, many)};
-    wf_format_values(&line, text, &value, 1);
-    if (count > 0)
-        wf_append(lines, json_string(wf_buffer_string(&line)));
-    wf_buffer_fini(&line);
-}
-
-json_t *wf_own_data_erasure(const json_t *data)
-{
-    const json_t *renewals = json_object_get(data, "renewals"),
-                 *applications = json_object_get(data, "applications");
-    json_t *goes = json_pack("[s]", TEXT_GOES_NAME);
-    size_t endorsements = 0, open = 0;
-    for (size_t i = 0; i < json_array_size(renewals); i++)
-        endorsements +=
-            json_array_size(json_object_get(json_array_get(renewals, i), "endorsements"));
-    for (size_t i = 0; i < json_array_size(applications); i++)
-        open += !json_object_get(json_array_get(applications, i), "endedOn");
-    add_counted(goes, TEXT_GOES_ENDORSEMENTS, endorsements, TEXT_ENDORSEMENT, TEXT_ENDORSEMENTS);
-    add_counted(goes, TEXT_GOES_FILES, json_array_size(applications), TEXT_FILE, TEXT_FILES);
-    add_counted(goes, TEXT_GOES_OPEN, open, TEXT_OPEN_FILE, TEXT_OPEN_FILES);
-    wf_append(goes, json_string(TEXT_GOES_REST));
-    return json_pack("{s:o s:[s s s s s]}", "goes", goes, "stays", TEXT_STAYS_NUMBER,
-                     TEXT_STAYS_GIVEN, TEXT_STAYS_ACCOUNTS, TEXT_STAYS_ELSEWHERE,
-                     TEXT_STAYS_COPIES);
 }

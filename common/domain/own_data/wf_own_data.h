@@ -1,6 +1,6 @@
-/* wf_own_data.h - a person's copy of what one association holds about them, for the workspace and the terminal.
+/* wf_own_data.h - a person's copy of what one association holds about them, and what an erasure would take.
  *
- * The owners decide what is in it.  This gathers their answers into one JSON document, and puts all of that
+ * own_data_kinds.def lists the kinds, and their owners decide the details.  This gathers their answers into one JSON document, and puts all of that
  * document into words, so the two forms cannot differ. */
 #ifndef WF_OWN_DATA_H
 #define WF_OWN_DATA_H
@@ -26,6 +26,10 @@ struct wf_own_data_source {
 json_t *wf_own_data_gather(const struct wf_own_data_source *source);
 /* Only for the terminal: what is held about them as an exam reader or redactor. */
 void wf_own_data_add_exam_work(json_t *data, json_t *work);
+/* A new copy for a reader at the desk, from intake's {madeOn, locale, examWork}. */
+json_t *wf_own_data_of_reader(const json_t *held);
+/* A new array of all that we can hold about anyone, as the coordinator's copy has it: [{kind, seenBy, isInCopy, erasedBy}]. */
+json_t *wf_own_data_kinds(void);
 /* A new array: [{title, rows: [{label, lines: [text]}]}]. */
 json_t *wf_own_data_sections(const json_t *data);
 

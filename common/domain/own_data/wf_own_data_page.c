@@ -1,5 +1,7 @@
 #include "wf_own_data_page.h"
 
+#include "page_site.h"
+
 #include "endorse/v1/internal.pb-c.h"
 
 json_t *wf_own_data_read_rating(void *context, const char *to, uint32_t request)
@@ -33,9 +35,19 @@ struct wf_own_data_file wf_own_data_file(struct page *page, const json_t *data,
         free(json);
         return (struct wf_own_data_file){"what-we-hold.json", "application/json", text};
     }
-    json_auto_t *model =
-        json_pack("{s:s s:s s:o}", "name", person_name, "holder",
-                  wf_text_in(data, "associationName"), "sections", wf_own_data_sections(data));
+    /* A reader must not be sent to a coordinator, who may not learn that they read. */
+    json_auto_t *model = json_pack("{s:s s:s s:b s:o}", "name", person_name, "holder",
+                                   wf_text_in(data, "associationName"), "is_readers",
+                                   json_object_get(data, "examWork") != NULL, "sections",
+                                   wf_own_data_sections(data));
     return (struct wf_own_data_file){"what-we-hold.html", "text/html; charset=utf-8",
                                      page_render(page, "held.html", model)};
+}
+
+void wf_own_data_send(struct page *page, const json_t *data, const char *person_name)
+{
+    struct wf_own_data_file file = wf_own_data_file(page, data, person_name);
+    if (page_send(page, 200, file.type, wf_bytes_of(file.text)))
+        http_field(&page_base(page)->run.response, "Content-Disposition",
+                   page_format(page, "attachment; filename=\"%s\"", file.name));
 }

@@ -14,5 +14,7 @@ struct wf_own_data_file {
 /* As JSON if the field "format" says so.  Otherwise it draws held.html, which the program must embed. */
 struct wf_own_data_file wf_own_data_file(struct page *page, const json_t *data,
                                          const char *person_name);
+/* Answers with that file as a download, for a person who fetches their own copy. */
+void wf_own_data_send(struct page *page, const json_t *data, const char *person_name);
 
 #endif

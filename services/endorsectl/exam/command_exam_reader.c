@@ -54,7 +54,7 @@ int ctl_desk_add_to_copy(struct ctl *ctl, const char *person, json_t *data, stru
             (void)json_array_append(json_object_get(work, "operators"),
                                     json_object_get(row, "operator"));
         else
-            (void)json_object_update(work, json_object_get(row, "enrollment"));
+            (void)json_object_update(work, json_object_get(row, "examWork"));
     }
     wf_own_data_add_exam_work(data, work);
     ctl_prose(stderr, 0, TEXT_COPY_IS_SECRET);

@@ -25,13 +25,9 @@ static void download(const struct visit *visit)
     json_auto_t *held = wf_own_data_gather(
         &(struct wf_own_data_source){ask, page, page->gateway->policies, visit->association,
                                      wf_text_in(visit->person, "id"), wf_own_data_read_rating});
-    if (!held)
-        return;
-    struct wf_own_data_file file = wf_own_data_file(
-        page, page_keep(page, wf_own_data_without_notes(held)), wf_text_in(visit->person, "name"));
-    if (page_send(page, 200, file.type, wf_bytes_of(file.text)))
-        http_field(&page->web.run.response, "Content-Disposition",
-                   page_format(page, "attachment; filename=\"%s\"", file.name));
+    if (held)
+        wf_own_data_send(page, page_keep(page, wf_own_data_without_notes(held)),
+                         wf_text_in(visit->person, "name"));
 }
 
 void apply_data(struct page *page)

@@ -1,18 +1,22 @@
 /* Makes the head of a person's copy, the data that an association holds about them and hands over on request.  The
  * record alone is not enough, so read_own_data_person() first gathers the rest into `opened`: the sealed profile and
  * contact details, the IDs of joined records, and the choices for the registry.  It also lists the ratings that the
- * person declined. */
+ * person declined, their staff accounts, and whether they are the association's contact. */
 #include "read_view.h"
 
 #include "listing_codec.h"
+#include "own_case.h"
 #include "person_belonging_core.h"
 #include "person_codec.h"
 #include "person_contact_view.h"
 #include "person_directory.h"
 #include "person_sender.h"
 #include "wf_arena.h"
+#include "wf_branding.h"
+#include "wf_email.h"
 #include "wf_json.h"
 #include "wf_json_array.h"
+#include "wf_names.h"
 #include "wf_people.h"
 #include "wf_personal.h"
 
@@ -147,6 +151,73 @@ static int add_records(const struct person_showing *at, json_t *records, struct 
     return 0;
 }
 
+/* A mailbox can pass to a colleague, so an address alone does not put an account into someone's copy. */
+static bool is_their_account(const struct person_showing *at, struct intake *intake,
+                             const json_t *role)
+{
+    struct own own;
+    own_open_as_read(&own, intake, wf_text_in(role, "account"), at->association);
+    const struct account_member *member = own.member;
+    bool is =
+        own_relation(&own, at->id) == OWN_TIED &&
+        (account_tie_of(&member->state, at->id) == ACCOUNT_TIED ||
+         strcmp(person_directory_continued(intake, wf_text_in(role, "person")), at->id) == 0 ||
+         wf_names_are_alike(member->card.name, at->entry->name) ||
+         wf_names_are_alike(member->invited_name, at->entry->name));
+    own_close(&own);
+    return is;
+}
+
+/* A new array of the person's accounts, from the rows of `team`, in which an account's roles follow each other. */
+static json_t *accounts_json(const struct person_showing *at, struct intake *intake,
+                             const json_t *team)
+{
+    json_t *accounts = json_array(), *account = NULL;
+    const struct account_member *last = NULL;
+    FOR_EACH_IN (role, team) {
+        if (!is_their_account(at, intake, role))
+            continue;
+        const struct account_member *member =
+            g_hash_table_lookup(account_members_read(intake), wf_text_in(role, "account"));
+        if (member != last) {
+            account =
+                json_pack("{s:s s:s}", "name", member->card.name, "email", member->card.email);
+            add_once(account, "formerNames", member->invited_name, member->card.name);
+            wf_append(accounts, account);
+        }
+        uint32_t code = (uint32_t)wf_required_number(role, "role");
+        add_once(account, "roles", code == STAFF_FORMER ? "former-staff" : wf_role_code(code), "");
+        last = member;
+    }
+    return accounts;
+}
+
+/* Puts what the association's contact has of this name or address.  The phone goes with the name. */
+static void put_contact(json_t *contact, const struct wf_branding *branding, const json_t *whose)
+{
+    const char *name = wf_text_in(whose, "name"), *email = wf_text_in(whose, "email");
+    if (name[0] && wf_names_differ_only_in_titles(name, branding->contact.name)) {
+        wf_put_text(contact, "name", branding->contact.name);
+        wf_put_optional(contact, "phone", branding->contact.phone);
+        wf_put_optional(contact, "email", branding->contact.email);
+    }
+    if (email[0] && (wf_email_is_same(email, branding->contact.email) ||
+                     wf_email_is_same(email, branding->reply_to)))
+        wf_put_text(contact, "email", email);
+}
+
+static void add_office(json_t *head, json_t *accounts, const struct wf_branding *branding)
+{
+    json_auto_t *contact = json_object();
+    put_contact(contact, branding, json_object_get(head, "person"));
+    FOR_EACH_IN (account, accounts)
+        put_contact(contact, branding, account);
+    if (json_array_size(accounts) > 0)
+        (void)json_object_set(head, "staffAccounts", accounts);
+    if (json_object_size(contact) > 0)
+        (void)json_object_set(head, "asContact", contact);
+}
+
 json_t *read_own_data_person(struct intake *intake, const char *association, const char *id,
                              const struct person_state *state, struct wf_error *error)
 {
@@ -155,6 +226,13 @@ json_t *read_own_data_person(struct intake *intake, const char *association, con
         (void)wf_fail(error, WF_NOT_FOUND, "there is no such association");
         return NULL;
     }
+    struct wf_branding branding;
+    if (own_refresh(intake, error) ||
+        wf_branding_read(wf_worker_store(intake->worker), here, &branding, error))
+        return NULL;
+    json_auto_t *team = account_team(intake, association, STAFF_ANY_ROLE | STAFF_FORMER, error);
+    if (!team)
+        return NULL;
     wf_date today = wf_policy_local_date(intake->policy.book, here, wf_worker_now(intake->worker));
     const struct person_entry *entry = person_directory_get(intake, id);
     json_auto_t *opened = json_pack("{s:[s]}", "ids", id), *records = json_array();
@@ -171,8 +249,11 @@ json_t *read_own_data_person(struct intake *intake, const char *association, con
         add_joined_ids(&at, json_object_get(opened, "ids"), error) ||
         add_choices(&at, opened, error) || add_records(&at, records, error))
         return NULL;
-    return json_pack("{s:s s:s s:o s:s s:s s:o s:O s:b}", "association", association,
-                     "associationName", here->name, "madeOn", json_date(today), "locale",
-                     here->locale, "currency", at.edition->currency, "person", person_view(at),
-                     "records", records, "showsHours", at.is_open);
+    json_t *head = json_pack("{s:s s:s s:o s:s s:s s:o s:O s:b}", "association", association,
+                             "associationName", here->name, "madeOn", json_date(today), "locale",
+                             here->locale, "currency", at.edition->currency, "person",
+                             person_view(at), "records", records, "showsHours", at.is_open);
+    json_auto_t *accounts = accounts_json(&at, intake, team);
+    add_office(head, accounts, &branding);
+    return head;
 }

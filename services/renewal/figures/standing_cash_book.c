@@ -184,3 +184,66 @@ json_t *standing_view_book(void *roster, const json_t *asked, struct wf_error *e
         wf_put_flag(slice.answer, "isIncomplete", true);
     return slice.answer;
 }
+
+/* ---- a person's copy ---- */
+
+struct own_lines {
+    const char *prefix; /* of the person's members */
+    GPtrArray *members;
+};
+
+static void take_own_member(void *context, struct wf_bytes member, struct wf_bytes value)
+{
+    const struct own_lines *own = context;
+    g_autofree char *text = g_strndup((const char *)member.data, member.length);
+    (void)value;
+    if (g_str_has_prefix(text, own->prefix) && parse_member(text).item.line.minor != 0)
+        g_ptr_array_add(own->members, g_steal_pointer(&text));
+}
+
+static int by_day(const void *first, const void *second)
+{
+    const char *one = *(char *const *)first, *other = *(char *const *)second;
+    struct wf_cash_line left = parse_member(one).item.line, right = parse_member(other).item.line;
+    return left.on != right.on       ? left.on - right.on
+           : left.kind != right.kind ? (int)left.kind - (int)right.kind
+                                     : strcmp(one, other);
+}
+
+static json_t *own_row(const char *text)
+{
+    static const char *const amounts[] = {[WF_CASH_PAYMENT] = "amountMinor",
+                                          [WF_CASH_REFUND] = "refundedMinor",
+                                          [WF_CASH_REVERSAL] = "refundReturnedMinor",
+                                          [WF_CASH_RETURNED] = "returnedMinor"};
+    struct wf_cash_item item = parse_member(text).item;
+    json_t *row = json_pack("{s:o}", "paidOn", json_date(item.line.on));
+    wf_put_number(row, amounts[CLAMP(item.line.kind, WF_CASH_PAYMENT, WF_CASH_RETURNED)],
+                  ABS(item.line.minor));
+    wf_put_optional(row, "method", wf_method_name(item.method));
+    if (item.line.set_aside_minor != 0)
+        wf_put_number(row, "setAsideMinor", ABS(item.line.set_aside_minor));
+    return row;
+}
+
+json_t *standing_dropped_payments(struct wf_store *store, const struct standing_case *at,
+                                  const json_t *asked, struct wf_error *error)
+{
+    g_autofree char *prefix = g_strconcat(at->standing->person, " ", NULL);
+    g_autoptr(GPtrArray) members = g_ptr_array_new_with_free_func(g_free);
+    /* The book has an erased person's lines under no name, so they are no one's. */
+    int32_t last =
+        at->standing->phase == STANDING_ERASED ? 0 : wf_date_to_civil(at->today + 1).year;
+    for (int32_t year = FIRST_YEAR; year <= last; year++) {
+        g_autofree char *index = index_of(at->association->id, year);
+        if (roster_index_read(&(struct roster){.store = store}, index, take_own_member,
+                              &(struct own_lines){prefix, members}, error))
+            return NULL;
+    }
+    g_ptr_array_sort(members, by_day);
+    /* The index only grows, so its count tells whether it has changed. */
+    struct wf_slice slice = wf_slice_of(asked, members->len, WF_CASH_ROWS_MAX, members->len);
+    for (size_t i = slice.from; i < slice.to; i++)
+        wf_append(slice.rows, own_row(members->pdata[i]));
+    return slice.answer;
+}

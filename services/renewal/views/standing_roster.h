@@ -106,6 +106,9 @@ json_t *figures_list(const struct roster *roster, const json_t *asked, struct wf
 /* standing_cash_book.c.  The view "book" (wf_cash_row.h). */
 json_t *standing_view_book(void *roster, const json_t *asked, struct wf_error *error);
 GArray *standing_cash_items(const struct standing *standing);
+/* For the person's copy, in slices: the book's lines of the payments that a full list took off their account. */
+json_t *standing_dropped_payments(struct wf_store *store, const struct standing_case *at,
+                                  const json_t *asked, struct wf_error *error);
 /* Keeps the payments that an erasure or a full list takes off the account. */
 void standing_plan_dropped_payments(struct wf_plan *plan, const struct standing_event *event,
                                     const struct standing *before, const struct standing *after);

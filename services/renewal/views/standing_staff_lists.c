@@ -616,7 +616,8 @@ static int answer_accounts(void *service, struct wf_worker *worker, const char *
     return wf_view_reply(answer, reply, error);
 }
 
-/* Without a standing, the answer is an empty object. The view "held" is the person's copy.
+/* Without a standing, the answer is an empty object. The view "held" is the person's copy, and its part
+ * "cash-book" has the payments that the account no longer lists.
  * Otherwise, a question with a staff account is the workspace's, and one without is the renewal
  * page's. */
 int standing_detail_answer(void *service, struct wf_worker *worker, const ProtobufCMessage *payload,
@@ -639,6 +640,10 @@ int standing_detail_answer(void *service, struct wf_worker *worker, const Protob
     }
     if (at.association == NULL)
         return wf_view_reply(json_object(), reply, error);
+    if (view == WF_VIEW_RENEWAL_HELD && strcmp(wf_text_in(asked, "part"), "cash-book") == 0) {
+        json_t *lines = standing_dropped_payments(wf_worker_store(worker), &at, asked, error);
+        return lines != NULL ? wf_view_reply(lines, reply, error) : -1;
+    }
     enum wf_audience audience = question->account[0] ? TO_COORDINATOR : TO_RENEWING;
     if (view == WF_VIEW_RENEWAL_HELD)
         audience = TO_APPLICANT;

@@ -39,6 +39,7 @@ void person_copy_page(struct page *page)
     if (!person)
         return;
     json_t *model = people_row_model(page, person);
+    wf_put(model, "kinds", wf_own_data_kinds());
     wf_put_flag(model, "narrow", true);
     page_show(page, "people_copy.html", TEXT_COPY_TITLE, model);
 }
@@ -125,6 +126,9 @@ void person_erase_page(struct page *page)
     json_t *model = people_row_model(page, person);
     (void)json_object_update_new(model, wf_own_data_erasure(own_data));
     wf_put(model, "accounts", staff_models(page, accounts, account_model));
+    wf_put_flag(model, "is_contact", json_object_get(own_data, "asContact") != NULL);
+    wf_put_text(model, "contact_url",
+                page->is_stand_in ? "" : staff_url(page, "/more/association"));
     wf_put(model, "others", people_row_models(page, others));
     wf_put_flag(model, "is_incomplete", is_incomplete);
     int64_t left = payment_sum(person, "creditMinor") + payment_sum(person, "surplusMinor");

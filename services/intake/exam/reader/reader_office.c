@@ -313,7 +313,8 @@ int reader_details_answer(void *service, struct wf_worker *worker, const Protobu
     json_auto_t *details = details_json(service, reader);
     wf_put_flag(details, "isInvited", reader->invited_at);
     wf_put_flag(details, "isStopped", !reader->invited_at && !reader_gets_papers(reader));
-    if (reader_knows_open(service, &reader->knows, details, error))
+    if (reader_knows_open(service, &reader->knows, details, error) ||
+        reader_put_own_copy(service, reader, details, error))
         return -1;
     return wf_view_reply(json_incref(details), reply, error);
 }

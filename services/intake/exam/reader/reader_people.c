@@ -138,25 +138,47 @@ json_t *reader_terms_json(const struct reader_enrolment *terms)
                      qualifications, "readsLanguages", languages, "unavailable", away);
 }
 
-/* The row never has the reader's random name, which would link the person to their readings. */
+/* Sets "examWork" for a copy.  It never has the reader's random name, which would link the person to their
+ * readings, or anything that changes with their papers. */
+static int put_held(const struct intake *intake, const struct record *record,
+                    const struct reader_state *reader, json_t *held, struct wf_error *error)
+{
+    struct wf_person_card card = {0};
+    memcpy(card.id, record->id, sizeof card.id);
+    if (wf_people_read(wf_worker_store(intake->worker), intake->person_key, &card, 1, error))
+        return -1;
+    json_t *terms = json_pack("{s:s}", "name", card.name);
+    const char *portal = strchr(record->state.enroller, '/');
+    (void)json_object_update_new(terms, reader_terms_json(&reader->enrolment));
+    wf_put_optional(terms, "enrolledBy",
+                    portal && !reader->office[0] ? portal + 1 : reader->office);
+    wf_put_optional(terms, "signInEmail", card.sign_in);
+    wf_put(held, "examWork", terms);
+    explicit_bzero(&card, sizeof card);
+    wf_put_flag(terms, "isActiveReader", reader_gets_papers(reader));
+    return reader_knows_open(intake, &reader->knows, terms, error);
+}
+
+int reader_put_own_copy(const struct intake *intake, const struct reader_state *reader,
+                        json_t *details, struct wf_error *error)
+{
+    g_autofree struct record *record = load_record(intake, reader->person, error);
+    json_t *held =
+        json_pack("{s:o s:s}", "madeOn",
+                  json_date(wf_time_to_utc_date(wf_worker_now(intake->worker))), "locale", "en-US");
+    wf_put(details, "held", held);
+    return record ? put_held(intake, record, reader, held, error) : -1;
+}
+
 static int add_reader(const struct intake *intake, const struct record *record, json_t *rows,
                       struct wf_error *error)
 {
     struct reader_state reader = {0};
-    struct wf_person_card card = {0};
-    memcpy(card.id, record->id, sizeof card.id);
-    if (reader_load(intake, record->state.reader, &reader, error) < 0 ||
-        wf_people_read(wf_worker_store(intake->worker), intake->person_key, &card, 1, error))
-        return -1;
-    json_t *row = reader_row(record), *terms = reader_terms_json(&reader.enrolment);
-    const char *portal = strchr(record->state.enroller, '/');
-    wf_put_optional(terms, "enrolledBy", portal && !reader.office[0] ? portal + 1 : reader.office);
-    wf_put_optional(terms, "signInEmail", card.sign_in);
-    wf_put(row, "enrollment", terms);
+    json_t *row = reader_row(record);
     wf_append(rows, row);
-    explicit_bzero(&card, sizeof card);
-    wf_put_flag(terms, "isActiveReader", reader_gets_papers(&reader));
-    return reader_knows_open(intake, &reader.knows, terms, error);
+    if (reader_load(intake, record->state.reader, &reader, error) < 0)
+        return -1;
+    return put_held(intake, record, &reader, row, error);
 }
 
 static int add_person(const struct intake *intake, const char *person, json_t *rows,
