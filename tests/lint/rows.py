@@ -120,7 +120,7 @@ def details_for_portals():
 
 
 def stored_fields():
-    users = code(r"services/intake/(application|read)/.*((?<!_events)\.c|_members\.def)")
+    users = code(r"services/intake/(application|documents|read)/.*((?<!_events)\.c|_members\.def)")
     for content, _, _, _, field, *_ in rows(APPLICATION + "_fields.def", "FIELD(?:_TEXT|_SENT)?"):
         if not re.search(rf"(\.|->){field}\b", users):
             yield f"application_fields.def: nothing shows or judges {content}.{field}"

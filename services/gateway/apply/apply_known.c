@@ -1,12 +1,13 @@
 /* Saves people from typing an entry twice.  Entries of a person's other applications are offered to the one in hand,
- * and trainings also pass between applications and the hours for their renewal.  A "source" is an application's ID,
- * or RECORD for those hours, and an "offer" is an entry of a source that the target lacks.  A copy shares an ID with
- * its original (lasting_id), so that an edit of a training can be applied to its copies.  apply_known() copies into
- * an application, and apply_hours() into the renewal. */
+ * and so are the trainings and the supervision of their renewals.  Trainings also pass the other way.  A "source" is an
+ * application's ID, or RECORD for the renewals' hours, and an "offer" is an entry of a source that the target lacks.  A
+ * copy shares an ID with its original (lasting_id), so that an edit of a training can be applied to its copies.
+ * apply_known() copies into an application, and apply_hours() into the renewal. */
 #include "apply_trainings.h"
 
 #include "import_list.h"
 #include "renew.h"
+#include "wf_locale.h"
 #include "wf_sealed_text.h"
 #include "wf_slice.h"
 #include "wf_titles.h"
@@ -19,6 +20,7 @@
 enum { ID_DIGITS = 12, DAY_HUNDREDTHS = 2400, HOURS_MAX = 208000 };
 #define RECORD "" /* as a source: the person's hours for renewals */
 #define TRAININGS apply_kind_named("training")
+#define SUPERVISION apply_kind_named("rsc")
 
 static bool texts_fit(const json_t *one, const json_t *other, const char *name)
 {
@@ -65,7 +67,11 @@ static json_t *entries_among(struct page *page, const char *source, const json_t
     json_t *entries = page_keep(page, json_array());
     FOR_EACH_IN (one, rows) {
         json_auto_t *row = json_copy(one);
-        wf_put_text(row, "id", lasting_id(page, source, wf_text_in(row, "entryId")));
+        /* One entry of RECORD can have hours of both kinds, which are two entries in an application. */
+        const char *prefix = !source[0] && kind == SUPERVISION ? "rsc/" : "";
+        wf_put_text(row, "id",
+                    lasting_id(page, source,
+                               page_format(page, "%s%s", prefix, wf_text_in(row, "entryId"))));
         if (kind == TRAININGS ? json_object_get(row, "topic") != NULL
                               : kind == apply_kind_named(wf_text_in(row, "kind_of_entry")))
             (void)json_array_append(entries, row);
@@ -73,7 +79,7 @@ static json_t *entries_among(struct page *page, const char *source, const json_t
     return entries;
 }
 
-/* One kind of an application's entries, also the removed ones, or the trainings of RECORD. */
+/* One kind of an application's entries, also the removed ones, or the trainings or supervision of RECORD. */
 static json_t *entries_of(struct visit *visit, const char *source, const struct apply_kind *kind)
 {
     struct page *page = visit->page;
@@ -83,7 +89,8 @@ static json_t *entries_of(struct visit *visit, const char *source, const struct 
                             page_format(page, "intake/application/%s", source),
                             json_pack("{s:s s:s}", "part", "entries", "locale", page->web.locale))
             : wf_slices_ask(ask, page, WF_MESSAGE_PEOPLE_READ, "intake",
-                            json_pack("{s:s s:s}", "view", "trainings", "person",
+                            json_pack("{s:s s:s}", "view",
+                                      kind == TRAININGS ? "trainings" : "rsc-hours", "person",
                                       wf_text_in(visit->person, "id")));
     return entries_among(page, source, json_object_get(all, "rows"), kind);
 }
@@ -141,6 +148,19 @@ static bool names_the_erased(const json_t *entry)
            strcmp(wf_text_in(entry, "supervisorName"), WF_ERASED_TEXT) == 0;
 }
 
+/* Gives supervision of RECORD the "text" that an application's entries come with. */
+static void describe_renewal_rsc(const struct visit *visit, json_t *row)
+{
+    enum import_topic topic = import_topic_of(0, wf_flag_in(row, "peer"), false);
+    const char *locale = visit->page->web.locale;
+    wf_put_text(row, "text",
+                page_format(visit->page, "%s, %s · %s – %s",
+                            apply_in(visit, import_topic_name(topic)), wf_text_in(row, "amount"),
+                            wf_day(locale, wf_day_to_look_up(wf_text_in(row, "fromOn"))),
+                            wf_day(locale, wf_day_to_look_up(wf_text_in(row, "untilOn")))));
+    wf_put_flag(row, "is_renewal_rsc", true);
+}
+
 /* Adds the model's "offers": what other sources have since that day, and the target lacks.  NULL: not yet. */
 static json_t *add_offers(struct visit *visit, json_t *target_entries, const char *target,
                           const char *since, const struct apply_kind *kind)
@@ -151,7 +171,8 @@ static json_t *add_offers(struct visit *visit, json_t *target_entries, const cha
     wf_put(visit->model, "offers", offers);
     for (size_t n = 0; n <= json_array_size(applications); n++) { /* the last is RECORD */
         const char *source = wf_text_in(json_array_get(applications, n), "id");
-        bool may_offer = strcmp(source, target) != 0 && (source[0] || kind == TRAININGS);
+        bool may_offer =
+            strcmp(source, target) != 0 && (source[0] || kind == TRAININGS || kind == SUPERVISION);
         const json_t *rows = may_offer ? entries_of(visit, source, kind) : NULL;
         FOR_EACH_IN (row, rows) {
             int64_t hundredths = wf_number_in(row, "hoursHundredths");
@@ -162,6 +183,8 @@ static json_t *add_offers(struct visit *visit, json_t *target_entries, const cha
             wf_put_text(row, "source", source);
             wf_put_text(row, "amount", apply_hours_words(visit, hundredths));
             wf_put_flag(row, "is_training", kind == TRAININGS);
+            if (!source[0] && kind == SUPERVISION)
+                describe_renewal_rsc(visit, row);
             wf_put_flag(row, "goes_on",
                         json_object_get(row, "fromOn") && !json_object_get(row, "untilOn"));
             wf_put_flag(row, "needs_days", !target[0] && hundredths > DAY_HUNDREDTHS);

@@ -68,6 +68,8 @@ struct checking {
     struct competency_lists lists;
     const char *serves[PERSON_ASSOCIATIONS], *keeper_serves[PERSON_ASSOCIATIONS];
     char unproven_at[32];
+    Endorse__V1__TranscriptOrigin origin;
+    struct application_transcript transcript; /* holds the texts of `origin` */
 };
 
 /* True for what renewal or a joined record reports to a person, of which only the audience is looked up. */
@@ -213,16 +215,32 @@ static bool is_same_degree(const struct application_entry *one,
            strcmp(one->slug, other->slug) == 0;
 }
 
-static bool has_official(const struct application_state *file,
-                         const struct application_entry *degree)
+/* Looks for the official transcript of `degree` in the application `other`.  Two degrees can differ only in what is
+ * sealed, so the origin is noted only if the ID is the same or nothing else fits. */
+static void find_official(struct checking *checking, const char *id,
+                          const struct application_state *other,
+                          const struct application_entry *degree)
 {
-    bool has = false;
-    for (int32_t i = 0; i < file->entry_count; i++) {
-        const struct application_entry *own = &file->entries[i];
-        has |= is_same_degree(own, degree) &&
-               ANY(one, transcripts, file, one->official && strcmp(one->entry, own->id) == 0);
+    const struct application_transcript *found = NULL;
+    int32_t count = 0;
+    FOR_EACH (one, transcripts, other) {
+        bool fits = false;
+        for (int32_t i = 0; one->official && i < other->entry_count; i++)
+            fits |= strcmp(other->entries[i].id, one->entry) == 0 &&
+                    is_same_degree(&other->entries[i], degree);
+        count += fits;
+        if (fits && (!found || strcmp(one->entry, degree->id) == 0))
+            found = one;
     }
-    return has;
+    checking->found.is_confirmed = found != NULL;
+    if (!found || (count > 1 && strcmp(found->entry, degree->id) != 0))
+        return;
+    const struct application_transcript *kept = memcpy(&checking->transcript, found, sizeof *found);
+    checking->origin.application_id = kept->origin[0] ? kept->origin : id;
+    checking->origin.entry_id = kept->origin[0] ? kept->origin_entry : kept->entry;
+    checking->origin.confirmed_by = kept->confirmed_by;
+    checking->origin.confirmed_at = kept->confirmed_at;
+    checking->found.origin = &checking->origin;
 }
 
 /* Whether this association has confirmed the transcript of this person's degree in the application that the event names.
@@ -244,9 +262,10 @@ static int check_transcript(struct checking *checking, struct wf_error *error)
         strcmp(person_directory_continued(intake, file->registration.person),
                person_directory_continued(intake, other->registration.person)) != 0)
         return 0;
-    for (int32_t i = 0; i < file->entry_count; i++)
-        checking->found.is_confirmed |= strcmp(file->entries[i].id, sent->entry_id) == 0 &&
-                                        has_official(other, &file->entries[i]);
+    for (int32_t i = 0; i < file->entry_count; i++) {
+        if (strcmp(file->entries[i].id, sent->entry_id) == 0)
+            find_official(checking, sent->confirmed_in, other, &file->entries[i]);
+    }
     return 0;
 }
 
@@ -570,6 +589,7 @@ static int seal_and_check(void *service, const struct wf_event_meta *meta, struc
         .meta = meta,
         .message = wf_unpack(wf_message_row(meta->message)->descriptor, payload, &arena),
         .person = &intake->admission->person,
+        .origin = ENDORSE__V1__TRANSCRIPT_ORIGIN__INIT,
         .found = ENDORSE__V1__SENDER_CHECKED__INIT};
     WF_ASSERT(checking.message); /* the runtime has validated it */
     bool is_report = is_a_report((enum wf_message)meta->message);

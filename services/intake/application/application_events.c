@@ -606,6 +606,15 @@ const char *application_event_type(enum application_event_id kind, uint8_t entry
     return application_event_name(kind);
 }
 
+static void decode_origin(const Endorse__V1__TranscriptOrigin *from,
+                          struct application_transcript *to)
+{
+    (void)g_strlcpy(to->origin, from->application_id, sizeof to->origin);
+    (void)g_strlcpy(to->origin_entry, from->entry_id, sizeof to->origin_entry);
+    (void)g_strlcpy(to->confirmed_by, from->confirmed_by, sizeof to->confirmed_by);
+    to->confirmed_at = from->confirmed_at;
+}
+
 void application_decode_check(const ProtobufCMessage *payload, struct application_event *event)
 {
     Endorse__V1__SenderChecked *found = person_check_take(payload);
@@ -614,6 +623,8 @@ void application_decode_check(const ProtobufCMessage *payload, struct applicatio
     event->has_findings = true;
     event->is_by_vendor = found->is_vendor;
     event->is_confirmed = found->is_confirmed;
+    if (found->origin)
+        decode_origin(found->origin, &event->is.transcript);
     event->names_different = found->is_different;
     event->names_unrecognized = found->is_unrecognized;
     event->names_erased = found->is_erased;

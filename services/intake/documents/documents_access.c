@@ -2,7 +2,10 @@
  * belongs to an application or to a person at one association.  A struct visit says who asks about which shelf, and
  * admit() checks that against the owner's current record.  documents_seal() does so before an act is journaled, and
  * makes a new document's key; documents_answer() does so for a read.  Every refusal reads the same, so it does not
- * reveal what exists. */
+ * reveal what exists.
+ *
+ * A degree that is copied to another application leaves its transcript on the first one's shelf.  is_reused() says
+ * which documents those are, both for the list of the new application and for its readers' downloads. */
 #include "documents.h"
 
 #include "application_codec.h"
@@ -10,12 +13,15 @@
 #include "erasure_texts.h"
 #include "person_belonging_core.h"
 #include "person_codec.h"
+#include "person_directory.h"
+#include "person_sender.h"
 #include "portal_admit.h"
 #include "wf_applicant.h"
 #include "wf_arena.h"
 #include "wf_config.h"
 #include "wf_current.h"
 #include "wf_json.h"
+#include "wf_json_array.h"
 #include "wf_views.h"
 
 #include "endorse/v1/internal.pb-c.h"
@@ -30,6 +36,7 @@ struct visit {
     unsigned role;                 /* reviewer or advisor; an act does not say */
     const char *applicant;         /* "" unless the person asks, on the pages of `staff_of` */
     const char *entry;             /* that a new document names, or NULL */
+    const struct document *wanted; /* the one whose key is asked for, or NULL */
 
     struct wf_about about; /* for whom names and keys are sealed */
     bool has_entry, takes_more;
@@ -40,22 +47,85 @@ static int refuse(struct wf_error *error)
     return wf_fail(error, WF_NOT_FOUND, "no such documents");
 }
 
+static bool is_assigned(const struct visit *visit, const struct application_state *state)
+{
+    return (visit->role != STAFF_ADVISOR && application_reading_reviewer(state, visit->reviewer)) ||
+           (visit->role != STAFF_REVIEWER && application_advisor_reads(state, visit->reviewer));
+}
+
+/* ---- reused transcripts ---- */
+
+/* Whether the document, which lies on the shelf of `origin`, is one that the application reuses as this transcript.
+ * A later upload is not, because the degree may have become another one there. */
+static bool is_reused(const struct application_state *state,
+                      const struct application_transcript *transcript, const char *origin,
+                      const struct document *document)
+{
+    bool has_degree = false;
+    for (int32_t i = 0; i < state->entry_count; i++)
+        has_degree |=
+            !state->entries[i].withdrawn && strcmp(state->entries[i].id, transcript->entry) == 0;
+    return has_degree && strcmp(transcript->origin, origin) == 0 &&
+           document->state == DOCUMENT_KEPT &&
+           document->kind == ENDORSE__V1__DOCUMENT_KIND__DOCUMENT_TRANSCRIPT &&
+           strcmp(document->entry, transcript->origin_entry) == 0 &&
+           document->added_at <= transcript->reused_at;
+}
+
+static void note_file(void *ids, const char *id, const struct read_brief *brief)
+{
+    if (!brief->is_mistaken)
+        wf_append(ids, json_string(id));
+}
+
+/* Appends the IDs of the applicant's applications at the same association. */
+static int list_files(const struct visit *visit, const struct application_state *state, json_t *ids,
+                      struct wf_error *error)
+{
+    if (person_directory_refresh(visit->intake, error))
+        return -1;
+    return read_files_of(visit->intake, state->registration.association,
+                         person_directory_continued(visit->intake, state->registration.person),
+                         note_file, ids, error);
+}
+
+/* Refuses a reviewer or an advisor, unless an application that they now read reuses the wanted document. */
+static int admit_by_reuse(const struct visit *visit, const struct application_state *origin,
+                          struct wf_error *error)
+{
+    json_auto_t *ids = json_array();
+    if (!visit->wanted)
+        return refuse(error);
+    if (list_files(visit, origin, ids, error))
+        return -1;
+    g_autofree struct application_state *file = g_malloc0(sizeof *file);
+    FOR_EACH_IN (id, ids) {
+        if (person_check_record(visit->intake, &application_machine, json_string_value(id), file,
+                                error))
+            return -1;
+        if (is_assigned(visit, file) &&
+            ANY(one, transcripts, file, is_reused(file, one, visit->of.application, visit->wanted)))
+            return 0;
+    }
+    return refuse(error);
+}
+
+/* ---- admission ---- */
+
 /* Admits the application's portal, the staff of its association, and the applicant if the application has no portal.
- * A reviewer or an advisor must also be assigned to it.  Fills in the second half of `visit`. */
+ * A reviewer or an advisor must also be assigned to it, or want a reused transcript.  Fills in the second half of `visit`. */
 static int admit_to_application(struct visit *visit, const struct application_state *state,
                                 struct wf_error *error)
 {
     const struct application_registration *registration = &state->registration;
     bool is_owner = visit->portal[0] ? portal_is_actor(visit->portal, state->portal)
                                      : strcmp(registration->association, visit->staff_of) == 0;
-    bool is_assigned =
-        !visit->reviewer ||
-        (visit->role != STAFF_ADVISOR && application_reading_reviewer(state, visit->reviewer)) ||
-        (visit->role != STAFF_REVIEWER && application_advisor_reads(state, visit->reviewer));
     if (visit->applicant[0])
         is_owner &= !state->portal[0] && strcmp(registration->person, visit->applicant) == 0;
-    if (!registration->person[0] || !is_owner || !is_assigned)
+    if (!registration->person[0] || !is_owner)
         return refuse(error);
+    if (visit->reviewer && !is_assigned(visit, state) && admit_by_reuse(visit, state, error))
+        return -1;
     (void)g_strlcpy(visit->about.application, visit->of.application, WF_ID_MAX + 1);
     (void)g_strlcpy(visit->about.person, registration->person, WF_ID_MAX + 1);
     (void)g_strlcpy(visit->about.association, registration->association, WF_ID_MAX + 1);
@@ -158,10 +228,17 @@ int documents_seal(void *service, const struct wf_event_meta *meta, struct wf_by
         .applicant = wf_applicant_person(meta->actor),
         .reviewer = act->reviewer_id[0] ? act->reviewer_id : NULL,
         .entry = act->entry_id};
+    g_autofree struct documents *shelf = visit.reviewer ? g_malloc0(sizeof *shelf) : NULL;
+    int result = 0;
     /* A reviewer may only read, and so may an applicant once the shelf takes no more. */
-    int result = visit.reviewer && act->act != ENDORSE__V1__DOCUMENT_ACT_KIND__DOCUMENT_ACT_READ
-                     ? refuse(error)
-                     : admit(&visit, meta->self.id, error);
+    if (visit.reviewer) {
+        result = act->act == ENDORSE__V1__DOCUMENT_ACT_KIND__DOCUMENT_ACT_READ
+                     ? person_check_record(service, &documents_machine, meta->self.id, shelf, error)
+                     : refuse(error);
+        visit.wanted = documents_find(shelf, act->document_id);
+    }
+    if (!result)
+        result = admit(&visit, meta->self.id, error);
     if (!result && visit.applicant[0] && !visit.takes_more &&
         act->act != ENDORSE__V1__DOCUMENT_ACT_KIND__DOCUMENT_ACT_READ)
         result = refuse(error);
@@ -230,11 +307,18 @@ static int add_row(const struct visit *visit, const struct document *document, j
     return 0;
 }
 
+static void mark_if_lost(const struct visit *visit, const char *shelf,
+                         const struct document *document, json_t *row)
+{
+    const char *state_dir = wf_config_text(wf_worker_config(visit->intake->worker), "state_dir");
+    if (row && wf_document_is_lost((struct wf_document_location){state_dir, shelf, document->file}))
+        wf_put_flag(row, "fileLost", true);
+}
+
 static int list_all(const struct visit *visit, const struct documents *documents, json_t *answer,
                     struct wf_error *error)
 {
     json_t *rows = json_array(), *removals = json_array();
-    const char *state_dir = wf_config_text(wf_worker_config(visit->intake->worker), "state_dir");
     char shelf[WF_DOCUMENT_HEX + 1];
     wf_documents_shelf(visit->of, shelf);
     wf_put(answer, "documents", rows);
@@ -252,10 +336,54 @@ static int list_all(const struct visit *visit, const struct documents *documents
         if ((one->state == DOCUMENT_KEPT || (one->state == DOCUMENT_REMOVED && !visit->reviewer)) &&
             add_row(visit, one, rows, error))
             return -1;
-        if (json_array_size(rows) > index &&
-            wf_document_is_lost((struct wf_document_location){state_dir, shelf, one->file}))
-            wf_put_flag(json_array_get(rows, index), "fileLost", true);
+        mark_if_lost(visit, shelf, one, json_array_get(rows, index));
     }
+    return 0;
+}
+
+/* Appends the documents of one reused transcript.  Each names its "origin", and the degree by its ID in `file`. */
+static int add_reused(const struct visit *visit, const struct application_state *file,
+                      const struct application_transcript *transcript, json_t *rows,
+                      struct wf_error *error)
+{
+    g_autofree struct documents *documents = g_malloc0(sizeof *documents);
+    char shelf[WF_DOCUMENT_HEX + 1];
+    wf_documents_shelf((struct wf_documents_of){transcript->origin, "", ""}, shelf);
+    if (person_check_record(visit->intake, &documents_machine, shelf, documents, error))
+        return -1;
+    for (int32_t i = 0; i < documents->count; i++) {
+        const struct document *one = &documents->list[i];
+        size_t index = json_array_size(rows);
+        if (is_reused(file, transcript, transcript->origin, one) &&
+            add_row(visit, one, rows, error))
+            return -1;
+        json_t *row = json_array_get(rows, index);
+        if (!row)
+            continue;
+        mark_if_lost(visit, shelf, one, row);
+        wf_put_text(row, "origin", transcript->origin);
+        wf_put_text(row, "entryId", transcript->entry);
+    }
+    return 0;
+}
+
+/* Adds the list "reused" to the answer about an application, if it reuses a transcript. */
+static int list_reused(const struct visit *visit, json_t *answer, struct wf_error *error)
+{
+    g_autofree struct application_state *file = g_malloc0(sizeof *file);
+    json_auto_t *ids = json_array(), *rows = json_array();
+    if (wf_current_read(visit->intake->worker, &application_machine, visit->of.application, file,
+                        error))
+        return -1;
+    if (!ANY(one, transcripts, file, one->origin[0]))
+        return 0;
+    if (list_files(visit, file, ids, error))
+        return -1;
+    FOR_EACH (one, transcripts, file) {
+        if (wf_array_has(ids, one->origin) && add_reused(visit, file, one, rows, error))
+            return -1;
+    }
+    wf_put(answer, "reused", json_incref(rows));
     return 0;
 }
 
@@ -307,12 +435,16 @@ int documents_answer(void *service, struct wf_worker *worker, const ProtobufCMes
     /* Today asks about many shelves.  With {ifAny}, an empty one is refused without reading its owner's record. */
     if (wf_flag_in(asked, "ifAny") && (!state || ((const struct documents *)state)->count == 0))
         return refuse(error);
+    if (is_of_one && state)
+        visit.wanted = documents_find(state, wf_text_in(asked, "document"));
     if (admit(&visit, id, error))
         return -1;
-    if (is_of_one ? describe_one(
-                        &visit, state ? documents_find(state, wf_text_in(asked, "document")) : NULL,
-                        is_upload ? DOCUMENT_COMING : DOCUMENT_KEPT, answer, error)
+    if (is_of_one ? describe_one(&visit, visit.wanted, is_upload ? DOCUMENT_COMING : DOCUMENT_KEPT,
+                                 answer, error)
                   : list_all(&visit, state, answer, error))
+        return -1;
+    if (!is_of_one && question->role && visit.of.application[0] &&
+        list_reused(&visit, answer, error))
         return -1;
     wf_put_text(answer, "shelf", id);
     wf_put_flag(answer, "takes_more", visit.takes_more);

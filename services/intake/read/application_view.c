@@ -290,6 +290,12 @@ static bool has_transcript(const struct application_state *state,
     return false;
 }
 
+static const struct application_transcript *reused_transcript(const struct application_state *state,
+                                                              const struct application_entry *entry)
+{
+    return FIRST(one, transcripts, state, one->origin[0] && strcmp(one->entry, entry->id) == 0);
+}
+
 /* Returns the ID of the last rater who meets a requirement for a role, or NULL. */
 static const char *rater_for(const struct application_state *state,
                              const struct requirement_result *result)

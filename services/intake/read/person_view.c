@@ -171,11 +171,24 @@ json_t *person_view(struct person_showing at)
     return head_view(&at, 0);
 }
 
+/* Gives hours whose provider was not typed the name on the provider's record.  It may be empty, so that the erasure
+ * of a provider shows in every case. */
+static void name_provider(const SHOWING *at)
+{
+    const char *id = at->hours->provider;
+    if (!at->is_open || !id[0] || wf_text_in(at->details, "providerName")[0])
+        return;
+    const char *name = person_cards_name(at->intake, id, at->association);
+    wf_put_text(at->details, "providerName", strcmp(name, id) == 0 ? "" : name);
+}
+
 /* Appends the row of `at->hours`, and adds its size to `bytes`. */
 static int add_hours(SHOWING *at, wf_show_f *view, json_t *rows, size_t *bytes,
                      struct wf_error *error)
 {
-    if (view == hours_view && json_object_size(at->details) > 0 &&
+    if (view == rsc_view)
+        name_provider(at);
+    if (view != training_view && json_object_size(at->details) > 0 &&
         application_details_hide_erased(at->intake, at->hours->provider, at->association,
                                         at->details, error))
         return -1;
@@ -188,9 +201,12 @@ static int add_hours(SHOWING *at, wf_show_f *view, json_t *rows, size_t *bytes,
 /* Returns one slice of the hours, from the last entry backward.  `after` is the ID of the last entry of the
  * previous slice, or "", and a `limit` of 0 means none.  Without `is_open`, the asker may mean someone else by the
  * person's ID, and gets no details. */
-json_t *person_hours_view(struct person_showing at, bool only_trainings, const char *after,
+json_t *person_hours_view(struct person_showing at, enum person_hours_form form, const char *after,
                           size_t limit, struct wf_error *error)
 {
+    static wf_show_f *const views[] = {[HOURS_WHOLE] = hours_view,
+                                       [HOURS_AS_TRAININGS] = training_view,
+                                       [HOURS_AS_RSC] = rsc_view};
     int32_t i = after[0] ? person_find_activity(at.state, after) : at.state->activity_count;
     if (i < 0) {
         (void)wf_fail(error, WF_INVALID, "%s", TEXT_NOT_HOURS);
@@ -212,7 +228,7 @@ json_t *person_hours_view(struct person_showing at, bool only_trainings, const c
         }
         at.hours = &at.state->activities[i];
         at.details = at.is_open ? json_array_get(details, (size_t)i) : none;
-        if (add_hours(&at, only_trainings ? training_view : hours_view, rows, &bytes, error))
+        if (add_hours(&at, views[form], rows, &bytes, error))
             return NULL;
     }
     return json_incref(slice);

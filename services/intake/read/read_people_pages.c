@@ -306,7 +306,8 @@ static json_t *view_joined_hours(void *context, const json_t *asked, struct wf_e
                                 .state = viewing->state,
                                 .intake = viewing->intake,
                                 .association = viewing->association};
-    return doubles ? person_hours_view(at, false, wf_text_in(asked, "after"), 0, error) : NULL;
+    return doubles ? person_hours_view(at, HOURS_WHOLE, wf_text_in(asked, "after"), 0, error)
+                   : NULL;
 }
 
 /* "held" {person}: the head of their copy */
@@ -336,7 +337,8 @@ static json_t *view_credential(void *context, const json_t *asked, struct wf_err
 
 /* A slice of the person's hours.  If the entry at the cursor was withdrawn meanwhile, the list begins again. */
 static json_t *hours_of(const struct viewing *viewing, const json_t *asked,
-                        enum wf_audience audience, bool only_trainings, struct wf_error *error)
+                        enum wf_audience audience, enum person_hours_form form,
+                        struct wf_error *error)
 {
     const struct person_entry *entry = viewing_entry(viewing, wf_text_in(asked, "person"));
     const char *after = wf_text_in(asked, "after");
@@ -353,7 +355,7 @@ static json_t *hours_of(const struct viewing *viewing, const json_t *asked,
         .association = viewing->association,
         .is_open = audience == TO_APPLICANT ? person_entry_is_open_to(entry, viewing->association)
                                             : viewing_is_open(viewing, entry)};
-    json_t *slice = person_hours_view(at, only_trainings, is_anew ? "" : after, 0, error);
+    json_t *slice = person_hours_view(at, form, is_anew ? "" : after, 0, error);
     if (slice && is_anew)
         wf_put_flag(slice, "isAnew", true);
     return slice;
@@ -362,13 +364,13 @@ static json_t *hours_of(const struct viewing *viewing, const json_t *asked,
 /* "hours" {person}: a list of all their hours, with details.  "one" has only the newest if it says `hasMoreHours`. */
 static json_t *view_hours(void *viewing, const json_t *asked, struct wf_error *error)
 {
-    return hours_of(viewing, asked, TO_COORDINATOR, false, error);
+    return hours_of(viewing, asked, TO_COORDINATOR, HOURS_WHOLE, error);
 }
 
 /* "held-hours" {person}: the same for their copy */
 static json_t *view_held_hours(void *viewing, const json_t *asked, struct wf_error *error)
 {
-    return hours_of(viewing, asked, TO_APPLICANT, false, error);
+    return hours_of(viewing, asked, TO_APPLICANT, HOURS_WHOLE, error);
 }
 
 /* "held-archive" {person}: a list of the hours that have left the record, for their copy */
@@ -391,7 +393,13 @@ static json_t *view_held_archive(void *context, const json_t *asked, struct wf_e
 /* "trainings" {person}: a list of their trainings, each as the data of a TrainingAdded */
 static json_t *view_trainings(void *viewing, const json_t *asked, struct wf_error *error)
 {
-    return hours_of(viewing, asked, TO_COORDINATOR, true, error);
+    return hours_of(viewing, asked, TO_COORDINATOR, HOURS_AS_TRAININGS, error);
+}
+
+/* "rsc-hours" {person}: a list of their supervision, each as the data of an RscAdded */
+static json_t *view_rsc_hours(void *viewing, const json_t *asked, struct wf_error *error)
+{
+    return hours_of(viewing, asked, TO_COORDINATOR, HOURS_AS_RSC, error);
 }
 
 /* "entries": read_import_repeats.h */
@@ -425,6 +433,7 @@ int person_views_answer(void *service, struct wf_worker *worker, const ProtobufC
         {WF_VIEW_PEOPLE_HELD_HOURS, view_held_hours},
         {WF_VIEW_PEOPLE_HELD_ARCHIVE, view_held_archive},
         {WF_VIEW_PEOPLE_TRAININGS, view_trainings},
+        {WF_VIEW_PEOPLE_RSC_HOURS, view_rsc_hours},
         {WF_VIEW_PEOPLE_ERASURES, viewing_erasures},
         {WF_VIEW_PEOPLE_JOINS, viewing_joins},
         {WF_VIEW_PEOPLE_PROVIDER, viewing_provider},

@@ -73,7 +73,7 @@ static int reply_with_hours(struct intake *intake, const Endorse__V1__PortalRead
                                 .intake = intake,
                                 .is_open = true};
     json_t *slice = is_proven(intake, asked, person, NULL)
-                        ? person_hours_view(at, false, asked->after, asked->limit, error)
+                        ? person_hours_view(at, HOURS_WHOLE, asked->after, asked->limit, error)
                         : json_pack("{s:[] s:n}", "hours", "next");
     return slice ? wf_read_reply(slice, NULL, reply, error)
                  : read_refuses_cursor(error, error->text, reply);

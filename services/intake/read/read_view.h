@@ -78,6 +78,8 @@ json_t *read_own_data_emails(const struct application_showing *at);
 
 /* ---- person_view.c ---- */
 
+/* Hours as the record has them, or those of one kind as an application's entries. */
+enum person_hours_form { HOURS_WHOLE, HOURS_AS_TRAININGS, HOURS_AS_RSC };
 struct person_showing {
     enum wf_audience audience;
     const char *id;
@@ -98,7 +100,7 @@ void person_show(const void *state, struct wf_buffer *json);
 json_t *person_view(struct person_showing at);
 /* A slice of the hours with their details, newest first, or only of the trainings.  It goes on after the entry with the
  * ID `after`, and `limit` 0 is as many as fit.  NULL: see the error, which is WF_INVALID if there is no such entry. */
-json_t *person_hours_view(struct person_showing at, bool only_trainings, const char *after,
+json_t *person_hours_view(struct person_showing at, enum person_hours_form form, const char *after,
                           size_t limit, struct wf_error *error);
 /* A slice of the archived hours with their details, oldest first, by wf_slice.h.  NULL: see the error. */
 json_t *person_archive_view(struct person_showing at, const json_t *asked, struct wf_error *error);

@@ -47,6 +47,14 @@ static const char *list_url(struct page *page)
     return page_format(page, "%s/documents", owner_url(page));
 }
 
+/* Where the asker downloads a transcript that this application reuses from the application `origin`. */
+static const char *origin_url(struct page *page, const char *origin)
+{
+    const char *owner = owner_url(page);
+    return page_format(page, "%.*s/%s/documents", (int)(strrchr(owner, '/') - owner), owner,
+                       origin);
+}
+
 /* Prepares the Record's entry for this page's act. It is marked independent, so that a colleague's newer act does
  * not refuse it: that cannot make an upload wrong, and a refusal would drop the chosen file. */
 static void record(struct page *page, const char *what)
@@ -87,9 +95,11 @@ static json_t *row_of(struct page *page, const json_t *file, json_t *document)
     const char *kind = wf_text_in(document, "kind"), *by = wf_text_in(document, "added_by");
     bool is_unofficial =
         strcmp(kind, "DOCUMENT_TRANSCRIPT") == 0 && !wf_flag_in(document, "official");
+    const char *origin = wf_text_in(document, "origin");
     json_t *row = json_copy(document);
     wf_put_text(row, "url",
-                page_format(page, "%s/%s", list_url(page), wf_text_in(row, "documentId")));
+                page_format(page, "%s/%s", origin[0] ? origin_url(page, origin) : list_url(page),
+                            wf_text_in(row, "documentId")));
     wf_put_text(row, "kind_name", wf_label("document", kind, ""));
     wf_put_text(row, "entry_text",
                 wf_text_in(entry, json_object_get(entry, "title") ? "title" : "text"));
@@ -130,6 +140,9 @@ static bool add_rows(struct page *page, json_t *model)
         page->web.run.failure = visit.failure.status == 404 ? PAGE_NOTHING : PAGE_UNAVAILABLE;
     FOR_EACH_IN (row, rows)
         wf_append(wf_flag_in(row, "removed") ? removed : kept, row_of(page, model, row));
+    json_t *reused = staff_put_list(model, "reused_documents");
+    FOR_EACH_IN (row, json_object_get(list, "reused"))
+        wf_append(reused, row_of(page, model, row));
     json_t *gone = staff_put_list(model, "gone_papers");
     FOR_EACH_IN (one, json_object_get(list, "removals")) {
         if (applications_is_new(model, wf_number_in(one, "removed_at")) &&
@@ -143,12 +156,25 @@ static bool add_rows(struct page *page, json_t *model)
     return list != NULL;
 }
 
+/* Starts the entry's "papers" with the transcript that it reuses, and returns how many documents that is. */
+static size_t place_reused(const json_t *file, json_t *entry)
+{
+    json_t *papers = THOSE_IN(row, json_object_get(file, "reused_documents"),
+                              staff_is(row, "entryId", wf_text_in(entry, "entry")));
+    FOR_EACH_IN (row, papers)
+        wf_put_flag(row, "is_placed", true);
+    wf_put(entry, "papers", papers);
+    wf_put_flag(entry, "lacks_copy", json_array_size(papers) == 0 && !wf_flag_in(entry, "dropped"));
+    return json_array_size(papers);
+}
+
 bool documents_add_part(struct page *page, json_t *file)
 {
+    size_t reused = 0;
     if (!add_rows(page, file))
         return false;
     FOR_EACH_IN (entry, json_object_get(file, "entries"))
-        (void)staff_put_list(entry, "papers");
+        reused += place_reused(file, entry);
     json_t *loose = staff_put_list(file, "loose_papers");
     FOR_EACH_IN (row, json_object_get(file, "documents")) {
         json_t *entry = entry_of(page, file, wf_text_in(row, "entryId"));
@@ -158,8 +184,9 @@ bool documents_add_part(struct page *page, json_t *file)
         if (entry && wf_flag_in(row, "is_new_paper"))
             wf_put_flag(entry, "has_new_paper", true);
     }
-    size_t count = json_array_size(json_object_get(file, "documents")),
+    size_t count = reused + json_array_size(json_object_get(file, "documents")),
            placed = count - json_array_size(loose);
+    wf_put_flag(file, "has_documents", count > 0);
     wf_put_text(file, "placed_count",
                 placed ? wf_counted(placed, TEXT_DOCUMENT_IS_PLACED, TEXT_DOCUMENTS_ARE_PLACED)
                        : "");

@@ -92,6 +92,14 @@ struct wf_verdict application_rule_entry_late(struct application_work *work)
                                                             : application_rule_entry(work);
 }
 
+/* The transcript without a confirmation, and so without a claim on another application's document. */
+static struct application_transcript unconfirmed(const struct application_transcript *transcript)
+{
+    struct application_transcript bare = {0};
+    memcpy(bare.entry, transcript->entry, sizeof bare.entry);
+    return bare;
+}
+
 /* Makes a transcript unofficial, and puts it on the coordinator's to-do list to be checked
  * again. */
 static void make_unofficial(struct application_work *work,
@@ -101,7 +109,7 @@ static void make_unofficial(struct application_work *work,
     if (transcript->official && !*since &&
         (work->after->by_applicant || !application_by_staff(work)))
         *since = work->now;
-    transcript->official = false;
+    *transcript = unconfirmed(transcript);
 }
 
 /* Updates the transcript of a degree when its entry changes from `stored` to `sent`.  If the kind or level changes,
@@ -191,25 +199,43 @@ struct wf_verdict application_rule_entry_restored(struct application_work *work)
     return wf_applied();
 }
 
+/* The event's transcript as it is stored.  A reused one brings who confirmed it and when, because the application in
+ * which they did may be deleted first. */
+static struct application_transcript received_transcript(const struct application_work *work)
+{
+    struct application_transcript transcript = work->event->is.transcript;
+    const char *actor = work->event->meta.actor;
+    if (!transcript.official)
+        return unconfirmed(&transcript);
+    if (transcript.origin[0]) {
+        transcript.reused_at = work->now;
+    } else if (!wf_is_applicant(actor)) {
+        const char *account = wf_staff_account(actor);
+        memcpy(transcript.confirmed_by, account, strnlen(account, WF_ID_MAX));
+        transcript.confirmed_at = work->now;
+    }
+    return transcript;
+}
+
 struct wf_verdict application_rule_transcript(struct application_work *work)
 {
     struct application_state *after = work->after;
-    const struct application_transcript *transcript = &work->event->is.transcript;
+    const struct application_transcript transcript = received_transcript(work);
     FOR_EACH (one, transcripts, after) {
-        if (strcmp(one->entry, transcript->entry) != 0)
+        if (strcmp(one->entry, transcript.entry) != 0)
             continue;
-        if (one->official == transcript->official || (one->official && !application_by_staff(work)))
+        if (one->official == transcript.official || (one->official && !application_by_staff(work)))
             return application_unchanged(work, APPLICATION_REASON_KNOWN);
         if (one->official) {
             make_unofficial(work, one);
             application_require_recheck(after);
         }
-        one->official = transcript->official;
+        *one = transcript;
         return wf_applied();
     }
     if (after->transcript_count == APPLICATION_TRANSCRIPTS)
         return application_refuse(APPLICATION_REASON_TRANSCRIPTS_FULL);
-    after->transcripts[after->transcript_count++] = *transcript;
+    after->transcripts[after->transcript_count++] = transcript;
     return wf_applied();
 }
 
