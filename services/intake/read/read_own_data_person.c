@@ -4,6 +4,7 @@
  * person declined, their staff accounts, and whether they are the association's contact. */
 #include "read_view.h"
 
+#include "account_acts.h"
 #include "listing_codec.h"
 #include "own_case.h"
 #include "person_belonging_core.h"
@@ -201,8 +202,7 @@ static void put_contact(json_t *contact, const struct wf_branding *branding, con
         wf_put_optional(contact, "phone", branding->contact.phone);
         wf_put_optional(contact, "email", branding->contact.email);
     }
-    if (email[0] && (wf_email_is_same(email, branding->contact.email) ||
-                     wf_email_is_same(email, branding->reply_to)))
+    if (account_is_contacts_address(branding, email))
         wf_put_text(contact, "email", email);
 }
 

@@ -14,6 +14,8 @@ intake_answer_f account_answer, account_team_answer, account_names_answer, accou
 intake_answer_f account_served_answer;
 /* A new set of the associations and other scopes that have staff or a portal.  NULL on failure. */
 json_t *account_served(struct intake *intake, struct wf_error *error);
+struct wf_branding;
+bool account_is_contacts_address(const struct wf_branding *branding, const char *email);
 /* A new array of {account, association, isNamed}: who no longer coordinates the association ("": any), while its contact has
  * their name or else only their address.  NULL on failure. */
 json_t *account_left_contacts(struct intake *intake, const char *association,

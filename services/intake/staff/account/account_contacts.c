@@ -13,9 +13,8 @@ static bool has_name(const struct account_member *member, const char *name)
                        wf_names_differ_only_in_titles(name, member->invited_name));
 }
 
-static bool has_address(const struct account_member *member, const struct wf_branding *branding)
+bool account_is_contacts_address(const struct wf_branding *branding, const char *email)
 {
-    const char *email = member->card.email;
     return email[0] && (wf_email_is_same(email, branding->contact.email) ||
                         wf_email_is_same(email, branding->reply_to));
 }
@@ -71,7 +70,7 @@ json_t *account_left_contacts(struct intake *intake, const char *association,
                 return NULL;
             bool is_named = has_name(member, branding.contact.name) &&
                             !names_coordinator(all, policy->id, branding.contact.name);
-            if (is_named || has_address(member, &branding))
+            if (is_named || account_is_contacts_address(&branding, member->card.email))
                 wf_append(rows, json_pack("{s:s s:s s:b}", "account", member->card.id,
                                           "association", policy->id, "isNamed", is_named));
         }
