@@ -127,6 +127,7 @@ def a_claim_that_nobody_weighed_moves_no_address(house, robin, pat):
     sees(comparison.submit("Join", stays=comparison.fields("Join")["other"][0], reason="One name"), "We will join")
     sees(start(form, who=yes(form), earlier="yes"), LOOKS)
     house.pass_time()
+    house.pass_time("5m")  # A join counts as failed once it has stayed a while.
     wait_until("the join's failure", lambda: "We could not join" in robin.get(BASE + "/today").text)
     assert "My endorsements" not in who.sign_in().page.text
 

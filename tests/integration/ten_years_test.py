@@ -52,10 +52,10 @@ class Career:
         """On paper, with whatever is missing waived."""
         path = self.office.person(name).path
         sees(self.robin.get(path + "/renewal").submit("Save", ethics="yes", statement="yes"))
-        while "Waive:" in (page := self.robin.get(path)).text and f"through December 31, {self.year + 1}" not in page.text:
+        while "Up to date" not in (page := self.robin.get(path)).text:
             sees(page.follow("Waive:").submit("Waive", reason="Invented"))
             self.office.system.wait_quiet()
-        sees(self.robin.get(path), f"through December 31, {self.year + 1}")
+        assert "Lapsed" not in sees(page, f"The next renewal is due by December 31, {self.year + 1}").text, page
 
     def renew_all(self, name):
         for each in name, MENTOR, MENTEE:
@@ -109,6 +109,7 @@ def she_comes_back_with_a_new_name_and_moves_up(career):
     assert "more hours of reflective supervision" not in jo.get(jo.url).text
     career.approve(jo)
     wait_until("her higher category", lambda: jo.get(jo.home).text.count("Active") == 2)
+    career.renew(NEW)
 
 
 def she_supervises_and_reviews(career):

@@ -19,7 +19,7 @@ LABELS = {
     "amount": r"\b(amount|fee|price)\b",
     "address": r"\bemail\b",
     "text": r"title|^Name of the association|reason|^Why|^Subject|^Time|^Place|^Fund|^School|^Field of study|license|^Role|^Employer|^Town|"
-            r"\bstate\b|^Ages served|^How often|^Presenter|^Mailing address|^Purchase order|^Another language|^Who wrote the check",
+            r"\bstate\b|^Ages served|^How (often|did)|^Presenter|^Mailing address|^Purchase order|^Another language|^Who wrote the check",
     "name": r"\bname\b|supervisor|coordinator"}
 BY_MARKUP = {"date": ["day"], "email": ["address"], "file": ["file"],
              "decimal": ["amount", "part of an amount", "hours", "part of hours", "week", "count"],
