@@ -126,6 +126,7 @@ static void check_spanish(const struct application_letter *letter)
                                         "shares-address",
                                         "other-association",
                                         "other-contact",
+                                        "still-held",
                                         "feedback",
                                         "feedback-more",
                                         "amount",

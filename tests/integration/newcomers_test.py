@@ -51,6 +51,7 @@ def a_rating_keeps_its_raters_name(house, robin, pat):
     form = blair.get(blair.home + "/start").follow("Not you?")
     mine = next(box.attributes["value"] for box in form.all("input") if box.attributes.get("name") == "who"
                 and box.attributes["value"] not in ("new", noors.rpartition("/")[2]))
+    assert not form.fields("Start my")["who"]
     started = sees(start(form, who=mine, name="Blair Married"), "We have asked the coordinator to change your name")
     assert record_of(robin, started).endswith(mine)
     sees(robin.get(started.path.replace("/my/", "/staff/")), "Please change my name to: Blair Married")
@@ -60,7 +61,11 @@ def a_rating_keeps_its_raters_name(house, robin, pat):
     assert refusal.word == "refused", refusal
     file = sees(robin.get(pat.staff_url), f"The rating of {BLAIR} came in")
     assert "Noor" not in file.text
-    robin.get(f"{BASE}/people/{mine}/contact").submit("Correct", name="Blair Married", reason="Asked")
+    sees(robin.get(f"{noors}/join?other={mine}"), "They may be two people", "share a mailbox")
+    question = robin.get(started.path.replace("/my/", "/staff/") + "/confirm")
+    question.follow("Correct name or email").submit("Correct", name="Blair Married", email="blair@home.example", reason="Asked")
+    sees(robin.send(BASE + "/people", {"find": "Example"}), "Blair Married")
+    sees(robin.get(f"{BASE}/people/{mine}").follow("Download what we hold").follow("JSON"), BLAIR, CENTER)
     sees(robin.get(pat.staff_url), "The rating of Blair Married came in")
 
 
@@ -74,7 +79,7 @@ def the_same_holds_for_whoever_others_entered(house, robin, pat):
         theirs = yes(sees(form, f"Are you {name}?"))
         sees(who.get(who.home).submit(f"Yes, I am {name}").follow("My data").submit("Download to read"), name)
         assert record_of(robin, start(start_form(house, email)[1], name=name)).endswith(theirs)
-        namesake = start(start_form(house, email)[1].follow("Not you?"), name=name)
+        namesake = start(start_form(house, email)[1].follow("Not you?"), name=name, who="new")
         assert not record_of(robin, namesake).endswith(theirs)
 
 
@@ -110,9 +115,10 @@ def a_confirmed_claim_joins_under_the_new_address(house, robin):
         stays = comparison.fields("Join")["other"][0] if old_stays else newcomer.rpartition("/")[2]
         sees(comparison.submit("Join", stays=stays), "Please say how you confirmed", status=422)
         sees(comparison.submit("Join", stays=stays, reason="Her employer confirmed it"), "We will join")
-        assert "My endorsements" not in who.get(who.home).text
+        assert "My endorsements" not in who.get(who.home).text and "earlier record" not in robin.get(BASE + "/today").text
         house.pass_time()
         assert who.email not in house.letter(email_of(old), "We joined your two records")
+        house.letter(who.email, "Your earlier record is now joined")
         sees(who.sign_in().page, new, "My endorsements", "Not submitted yet")
         assert not house.letters(who.email, "We joined") and "My endorsements" not in Applicant(house, email_of(old)).sign_in().page.text
         sees(robin.get(BASE + "/record"), "How it was confirmed: Her employer confirmed it")

@@ -109,6 +109,8 @@ def she_comes_back_with_a_new_name_and_moves_up(career):
     assert "more hours of reflective supervision" not in jo.get(jo.url).text
     career.approve(jo)
     wait_until("her higher category", lambda: jo.get(jo.home).text.count("Active") == 2)
+    letter, = wait_until("her letter", lambda: career.house.letters(HOME, "Congratulations"))
+    assert "You also hold Infant Family Specialist." in letter and "You also hold" not in career.house.letters(WORK, "Congratulations")[0]
     career.renew(NEW)
 
 
@@ -120,6 +122,9 @@ def she_supervises_and_reviews(career):
                 if box.attributes.get("name") == "supervisor_listed")
     sees(asked.submit("Save these", supervisor_listed=pick), "Your hours are saved")
     career.renew_all(NEW)
+    career.mentee = career.signed_in(email_of(MENTEE))
+    career.mentee.start(MENTEE, "MHS-IMH", "SC")
+    sees(career.mentee.get(career.mentee.url + "/entries?of=rsc").submit("Add:"), NEW)
     reviewer = career.office.workspace.add("reviewer", ASSOCIATION, name=NEW, email=HOME, person=career.office.id_of(NEW))
     lou = career.signed_in("lou@home.example")
     lou.start("Lou Example", "FA-IMH", "SC")
@@ -138,7 +143,10 @@ def she_is_erased(career, pat):
     career.office.advance("31m")
     wait_until("the erasure", lambda: not career.records())
     assert "My endorsements" not in career.signed_in(HOME).page.text
-    assert "Jo M" not in career.robin.get(pat.staff_url).text + stranger(career.office).get(f"/registry/{ASSOCIATION}").text
+    mentee = career.mentee.sign_in()
+    for page in (career.robin.get(pat.staff_url), career.robin.get(mentee.staff_url), stranger(career.office).get(f"/registry/{ASSOCIATION}"),
+                 mentee.get(mentee.home + "/data").submit("Download to read")):
+        assert "Jo M" not in sees(page).text, page
 
 
 def main():

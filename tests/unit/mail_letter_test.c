@@ -215,6 +215,8 @@ static const char *const of_renewal[] = {
 static const char *const unlinked[] = {
     /* They go to an address that may be someone else's by now. */
     "address-changed", "records-joined",
+    /* It asks for nothing, and its reader has just signed in to apply. */
+    "records-found",
     /* It is handed to an employer, who must not get the applicant's link. */
     "registration-confirmation",
     /* It asks for nothing, and the link of the request still works. */

@@ -7,8 +7,6 @@
 
 #include "apply_texts.def"
 
-#define SOMEONE_ELSE "new" /* the answer of the field "who" that names no record */
-
 /* Without an answer, the same name is as good as a yes, and a wholly different one as good as a no. */
 static json_t *record_meant(struct visit *visit)
 {
@@ -28,7 +26,7 @@ static json_t *record_meant(struct visit *visit)
 void apply_settle_applicant(struct visit *visit)
 {
     struct page *page = visit->page;
-    bool asks_name = !visit->person || strcmp(page_field(page, "who"), SOMEONE_ELSE) == 0 ||
+    bool asks_name = !visit->person || page_field(page, "as")[0] ||
                      json_array_size(page_fields(page, "name")) > 0;
     const json_t *records = visit->records;
     wf_put_flag(visit->model, "asks_name", asks_name);

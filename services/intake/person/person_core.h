@@ -548,10 +548,11 @@ enum person_effect_id {
     PERSON_NOTIFY_PAGES,  /* categories: bits by role, bit 0: of a new address;
                           association or "" */
     PERSON_TOUCH_READER,
-    PERSON_PUT_READER,    /* the current enrollment */
-    PERSON_END_READER,    /* deactivates the joined record's exam reader */
-    PERSON_NOTIFY_FORMER, /* a letter to the former address; association or "" */
-    PERSON_PASS_FORMER,   /* association: its standing decides on that letter */
+    PERSON_PUT_READER,      /* the current enrollment */
+    PERSON_END_READER,      /* deactivates the joined record's exam reader */
+    PERSON_NOTIFY_FORMER,   /* a letter to the former address; association or "" */
+    PERSON_NOTIFY_CLAIMANT, /* association: a letter that their earlier record is joined */
+    PERSON_PASS_FORMER,     /* association: its standing decides on that letter */
     PERSON_PASS_ADDRESS, /* the standings that got no PASS_FORMER send a new link; association: the one that did */
     PERSON_END_LISTING_LINKS,
     PERSON_PASS_ON,          /* the current fact, to the standing of its association */

@@ -1026,6 +1026,7 @@ static void carry_out(struct person_planning *person, const struct person_effect
     case PERSON_NOTIFY_FORMER:
     case PERSON_PASS_FORMER:
     case PERSON_PASS_ADDRESS:
+    case PERSON_NOTIFY_CLAIMANT:
     case PERSON_END_LISTING_LINKS:
         person_address_plan(person->intake, person->before, person->event, effect,
                             person->outcomes.plan);

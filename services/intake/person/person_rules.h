@@ -63,6 +63,8 @@ person_rule person_rule_accept_reversal;
 
 /* ---- person_history_claim_core.c ---- */
 person_rule person_rule_claim_history, person_rule_dismiss_history;
+/* For a join into this record, before it takes the other's details. */
+void person_settle_history_claims(struct person_work *work, const struct person_state *joined);
 /* Ends the claim that is open at the association, or with NULL at any. */
 void person_end_history_claim(struct person_state *state, const char *association);
 

@@ -65,7 +65,7 @@ static void add_once(json_t *person, const char *name, const char *text, const c
     wf_append(json_object_get(person, name), json_string(text));
 }
 
-/* What staff entered, and what a joined record had, go into the lists of the profile. */
+/* What staff entered, and what this or a joined record had before, go into the lists of the profile. */
 static int add_opened(const struct person_showing *at, json_t *person, struct wf_error *error)
 {
     if (person_open(at->intake, at->association, at->entry, at->state, person, error))
@@ -76,6 +76,16 @@ static int add_opened(const struct person_showing *at, json_t *person, struct wf
     FOR_EACH_IN (one, ended) {
         add_once(person, "formerNames", wf_text_in(one, "name"), at->entry->name);
         add_once(person, "formerEmails", wf_text_in(one, "email"), at->entry->email);
+    }
+    if (!at->is_open)
+        return 0;
+    g_autoptr(GPtrArray) names = g_ptr_array_new();
+    person_earlier_names_list(at->intake, at->id, names);
+    for (guint i = 0; i < names->len; i++)
+        add_once(person, "formerNames", names->pdata[i], at->entry->name);
+    for (guint i = 0; at->entry->addresses && i < at->entry->addresses->len; i++) {
+        if (!wf_email_is_same(at->entry->addresses->pdata[i], at->entry->email))
+            add_once(person, "formerEmails", at->entry->addresses->pdata[i], "");
     }
     return 0;
 }
@@ -227,7 +237,7 @@ json_t *read_own_data_person(struct intake *intake, const char *association, con
         return NULL;
     }
     struct wf_branding branding;
-    if (own_refresh(intake, error) ||
+    if (own_refresh(intake, error) || person_earlier_names_refresh(intake, error) ||
         wf_branding_read(wf_worker_store(intake->worker), here, &branding, error))
         return NULL;
     json_auto_t *team = account_team(intake, association, STAFF_ANY_ROLE | STAFF_FORMER, error);

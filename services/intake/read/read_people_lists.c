@@ -87,6 +87,22 @@ static GPtrArray *entries_with_notices(const struct viewing *viewing)
     return entries;
 }
 
+struct renamed {
+    const struct viewing *viewing;
+    GPtrArray *entries;
+};
+
+static void add_renamed(void *context, const char *person, const char *name)
+{
+    const struct renamed *found = context;
+    const struct person_entry *entry =
+        viewing_entry(found->viewing, person_directory_continued(found->viewing->intake, person));
+    (void)name;
+    if (entry && viewing_is_open(found->viewing, entry) &&
+        !g_ptr_array_find(found->entries, entry, NULL))
+        g_ptr_array_insert(found->entries, 0, (void *)entry);
+}
+
 /* Those with a similar name.  For a coordinator, someone who had the typed name or address comes first.  NULL: see
  * the error. */
 static GPtrArray *entries_near(const struct viewing *viewing, const char *typed,
@@ -102,6 +118,9 @@ static GPtrArray *entries_near(const struct viewing *viewing, const char *typed,
     wf_put_text(asked.arguments, is_address ? "email" : "find", typed);
     json_auto_t *known = read_recognize(&asked, error);
     json_decref(asked.arguments);
+    if (known && !is_address)
+        person_earlier_names_search(viewing->intake, typed, add_renamed,
+                                    &(struct renamed){viewing, entries});
     const struct person_entry *entry =
         viewing_entry(viewing, wf_text_in(known, is_address ? "addressed" : "named"));
     if (entry && !g_ptr_array_find(entries, entry, NULL))

@@ -166,6 +166,7 @@ void person_add_history_claim(struct page *page, json_t *model, const json_t *pe
 void person_history_claim_today(struct page *page, struct staff_todo todo);
 /* person_join_orders.c: a new array with a model for each join of this record that waits or has failed. */
 json_t *person_join_orders(struct page *page, const char *id);
+bool person_awaits_join(struct page *page, const char *id);
 page_f lists_page, lists_download, workbook_download, figures_page, figures_explained_page,
     figures_list_page;
 page_f import_page, import_sample, import_act_page;

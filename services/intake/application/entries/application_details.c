@@ -12,9 +12,11 @@
 #include "application_judge.h"
 #include "application_tier.h"
 #include "erasure_texts.h"
+#include "person_codec.h"
 #include "wf_current.h"
 #include "wf_json.h"
 #include "wf_json_array.h"
+#include "wf_pick.h"
 #include "wf_seal.h"
 
 #include "endorse/v1/events.pb-c.h"
@@ -370,7 +372,13 @@ int application_named_is_erased(const struct intake *intake, const char *person,
                                 const char *association, bool *is_erased, struct wf_error *error)
 {
     struct wf_about about = {0};
-    (void)g_strlcpy(about.person, person, sizeof about.person);
+    /* A pick from the registry is no person, and stands for the one who was picked. */
+    g_autofree struct person_state *record = wf_is_pick(person) ? g_malloc0(sizeof *record) : NULL;
+    if (record && wf_current_read(intake->worker, &person_machine, person, record, error))
+        return -1;
+    (void)g_strlcpy(about.person,
+                    record && record->pick.supervisor[0] ? record->pick.supervisor : person,
+                    sizeof about.person);
     (void)g_strlcpy(about.association, association ? association : "", sizeof about.association);
     return wf_personal_is_erased(wf_worker_store(intake->worker), &about, is_erased, error);
 }

@@ -479,6 +479,23 @@ static bool put_renewal_hours(struct draft *draft, wf_date due)
     return true;
 }
 
+/* Names their other endorsements here.  A first renewal may need nothing while those need a year's hours. */
+static void put_others_held(struct draft *draft)
+{
+    const struct application_registration *own = &draft->state->registration;
+    FOR_EACH (span, spans, draft->state) {
+        if (strcmp(span->person, own->person) == 0 &&
+            strcmp(span->association, own->association) == 0 && span->category > 0 &&
+            span->until == WF_NO_DATE &&
+            (span->category != own->category || span->age_line != own->age_line))
+            wf_buffer_format(
+                &draft->text, "%s%s", draft->text.length ? "; " : "",
+                wf_category_title(edition_on(draft, draft->today), span->category, span->age_line));
+    }
+    if (draft->text.length > 0)
+        put_text(draft, "still-held");
+}
+
 /* `renew-by` is the first due date, which the registry shows.  If that renewal needs no form, as
  * where only membership is checked, `full-renewal-by` names the first one that does. */
 static void put_first_renewal(struct draft *draft)
@@ -494,6 +511,7 @@ static void put_first_renewal(struct draft *draft)
         put_day(draft, "full-renewal-by", due_after(draft, due));
     if (!put_renewal_hours(draft, due))
         (void)put_renewal_hours(draft, due_after(draft, due));
+    put_others_held(draft);
 }
 
 /* The association that a transfer comes from.  It may have left the policy folder. */

@@ -19,6 +19,7 @@ static char *in_hex(const struct person_sealed *address, char hex[static SEALED_
     return sodium_bin2hex(hex, SEALED_HEX, address->bytes, address->length);
 }
 
+/* Without a `former` address, it goes to the present one. */
 static void send_letter(struct wf_plan *plan, const char *person, const char *association,
                         const char *name, const struct person_sealed *former)
 {
@@ -26,13 +27,13 @@ static void send_letter(struct wf_plan *plan, const char *person, const char *as
     Endorse__V1__MailArgument address = ENDORSE__V1__MAIL_ARGUMENT__INIT, *list[] = {&address};
     char hex[SEALED_HEX], effect[33];
     address.name = "sealed-address";
-    address.value = in_hex(former, hex);
+    address.value = former ? in_hex(former, hex) : "";
     mail.template_name = name;
     mail.to_person_id = person;
     mail.association = association;
     mail.arguments = list;
-    mail.n_arguments = 1;
-    wf_plan_effect_id(plan, 0, effect);
+    mail.n_arguments = former != NULL;
+    wf_plan_effect_id(plan, former == NULL, effect);
     wf_plan_send(plan, WF_MESSAGE_MAIL_REQUESTED, effect, &mail.base);
 }
 
@@ -83,6 +84,8 @@ void person_address_plan(const struct intake *intake, const struct person_state 
         end_listing_links(intake, person, before, plan);
     else if (effect->kind == PERSON_PASS_FORMER)
         pass_to_standing(plan, person, effect->association, before);
+    else if (effect->kind == PERSON_NOTIFY_CLAIMANT)
+        send_letter(plan, person, effect->association, "records-found", NULL);
     else if (effect->kind == PERSON_PASS_ADDRESS)
         pass_to_others(plan, person, effect->association, before);
     else

@@ -36,3 +36,18 @@ bool person_takes_claimants_address(const struct person_state *stays,
            strcmp(joined->join_order.into, joined->joined) == 0 &&
            wf_is_staff_of(joined->join_order.actor, joined->history_claim.association);
 }
+
+/* A claimant whose address ends needs no letter here, because that address is told of the join anyway. */
+void person_settle_history_claims(struct person_work *work, const struct person_state *joined)
+{
+    struct person_state *after = work->after;
+    bool takes_address = person_takes_claimants_address(after, joined);
+    const struct person_history_claim *claim =
+        takes_address ? &joined->history_claim : &after->history_claim;
+    if (takes_address)
+        person_set_address(work, &joined->email);
+    if (claim->at)
+        memcpy(person_push(work, PERSON_NOTIFY_CLAIMANT, 0)->association, claim->association,
+               sizeof claim->association);
+    person_end_history_claim(after, NULL);
+}

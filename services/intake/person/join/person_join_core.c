@@ -309,9 +309,7 @@ struct wf_verdict person_rule_take_over(struct person_work *work)
     if (after->reader[0] && joined->reader[0] && strcmp(after->reader, joined->reader) != 0)
         person_push(work, PERSON_END_READER, 0); /* or they could read one paper twice */
     person_take_claims(after, joined);
-    if (person_takes_claimants_address(after, joined))
-        person_set_address(work, &joined->email);
-    person_end_history_claim(after, NULL);
+    person_settle_history_claims(work, joined);
     take_missing_details(after, joined);
     person_take_corrections(after, joined);
     person_take_contacts(after, joined);

@@ -44,7 +44,7 @@ static const char *claim_in_words(struct page *page, const json_t *person)
 
 void person_add_history_claim(struct page *page, json_t *model, const json_t *person)
 {
-    if (wf_flag_in(person, "claimsHistory"))
+    if (wf_flag_in(person, "claimsHistory") && !person_awaits_join(page, wf_text_in(person, "id")))
         wf_put(model, "claim",
                json_pack("{s:s s:s s:s}", "words", claim_in_words(page, person), "claimant",
                          wf_text_in(person, "id"), "claimants_email", wf_text_in(person, "email")));
@@ -67,7 +67,7 @@ void person_history_claim_today(struct page *page, struct staff_todo todo)
     const json_t *person =
         people_view(page, WF_MESSAGE_PEOPLE_READ, "one", json_pack("{s:s}", "person", todo.person));
     const json_t *matches = person ? person_join_candidates(page, person, "") : NULL;
-    if (!matches)
+    if (!matches || person_awaits_join(page, todo.person))
         return;
     todo.key = page_format(page, "claim/%s", todo.person);
     todo.title = page_format_text(page, TEXT_TODO_CLAIM, {"name", todo.name});

@@ -29,6 +29,12 @@ json_t *person_join_orders(struct page *page, const char *id)
     return staff_models(page, json_object_get(joins, "rows"), order_model);
 }
 
+bool person_awaits_join(struct page *page, const char *id)
+{
+    const json_t *orders = page_keep(page, person_join_orders(page, id));
+    return ANY_IN(order, orders, !wf_flag_in(order, "has_failed"));
+}
+
 /* The page's ID is that of the record that would end, which may be gone.  The field "back" is the one that was shown. */
 void person_undo_join(struct page *page)
 {

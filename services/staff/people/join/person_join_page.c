@@ -237,8 +237,9 @@ static void add_differences(struct page *page, json_t *model, const json_t *cons
     const char *email = wf_text_in(both[0], "email");
     wf_put(model, "differences", rows);
     wf_put_flag(model, "may_be_two",
-                !wf_names_are_alike(wf_text_in(both[0], "name"), wf_text_in(both[1], "name")) &&
-                    (!email[0] || !wf_email_is_same(email, wf_text_in(both[1], "email"))));
+                !wf_names_are_alike(wf_text_in(both[0], "name"), wf_text_in(both[1], "name")));
+    wf_put_flag(model, "shares_address",
+                email[0] && wf_email_is_same(email, wf_text_in(both[1], "email")));
 }
 
 static void compare(struct page *page, const json_t *person, const json_t *other)
@@ -290,12 +291,6 @@ static void compare(struct page *page, const json_t *person, const json_t *other
     page_show(page, "people_join.html", TEXT_JOIN_TITLE, model);
 }
 
-static bool awaits_join(struct page *page, const char *id)
-{
-    const json_t *orders = page_keep(page, person_join_orders(page, id));
-    return ANY_IN(order, orders, !wf_flag_in(order, "has_failed"));
-}
-
 void person_join_page(struct page *page)
 {
     const char *other_id = page_field(page, "other");
@@ -304,9 +299,9 @@ void person_join_page(struct page *page)
                               ? people_one(page, other_id)
                               : NULL;
     /* The result of a second join cannot be shown before the first is done. */
-    const char *busy = awaits_join(page, page->id)            ? page->id
-                       : other && awaits_join(page, other_id) ? other_id
-                                                              : NULL;
+    const char *busy = person_awaits_join(page, page->id)            ? page->id
+                       : other && person_awaits_join(page, other_id) ? other_id
+                                                                     : NULL;
     if (!person || page_is_waiting(page))
         return;
     if (json_object_get(person, "joinedTo") || json_object_get(other, "joinedTo"))
