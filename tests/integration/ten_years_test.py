@@ -110,7 +110,7 @@ def she_comes_back_with_a_new_name_and_moves_up(career):
     career.approve(jo)
     wait_until("her higher category", lambda: jo.get(jo.home).text.count("Active") == 2)
     letter, = wait_until("her letter", lambda: career.house.letters(HOME, "Congratulations"))
-    assert "You also hold Infant Family Specialist." in letter and "You also hold" not in career.house.letters(WORK, "Congratulations")[0]
+    assert "You also hold Infant Family Specialist," in letter and "its own renewals" not in career.house.letters(WORK, "Congratulations")[0]
     career.renew(NEW)
 
 
