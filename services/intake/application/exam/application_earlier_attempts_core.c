@@ -23,6 +23,7 @@ void application_sum_up_attempt(const struct application_exam *exam,
     attempt->score_hundredths = exam->score_hundredths;
     attempt->max = exam->max;
     attempt->appeals = exam->appeals;
+    attempt->spared = exam->spared;
     attempt->sitting_on = exam->sitting_on;
     attempt->essays_on = exam->essays_on;
     attempt->result_on = exam->result_on;
@@ -32,6 +33,24 @@ void application_sum_up_attempt(const struct application_exam *exam,
     memcpy(attempt->form, exam->form, sizeof attempt->form);
     if (attempt->parts & EXAM_TWO && !attempt->is_elsewhere)
         memcpy(attempt->sitting_form, exam->sitting_form, sizeof attempt->sitting_form);
+}
+
+struct application_attempt application_attempt_as_made(const struct application_attempt *attempt)
+{
+    struct application_attempt made = *attempt;
+    /* A retake that is spared all its parts before its result is called off, so one that is left had failed them. */
+    if (attempt->parts || !attempt->spared)
+        return made;
+    made.parts = attempt->spared;
+    if (made.parts & EXAM_ONE) {
+        made.part_one = EXAM_NOT_PASSED;
+        made.correct = made.items = 0;
+    }
+    if (made.parts & EXAM_TWO) {
+        made.part_two = EXAM_NOT_PASSED;
+        made.score_hundredths = made.max = made.appeals = 0;
+    }
+    return made;
 }
 
 int32_t application_align_attempts(struct application_state *state)
@@ -70,7 +89,6 @@ void application_remember_attempt(struct application_state *state, bool with_pap
     memcpy(attempt->id, exam->id, sizeof attempt->id);
     /* The parts that are passed, but neither by this attempt nor by an earlier one in the list. */
     attempt->gained = EXAM_BOTH & ~(exam_parts_to_pass(exam) | attempt->parts | passed);
-    attempt->spared = exam->spared;
     attempt->resolved_on = exam->resolved_on == WF_NO_DATE ? 0 : exam->resolved_on;
     attempt->resolution = exam->resolution - (exam->is_paper_gone ? 0 : exam->lost_resolutions);
     if (exam_parts_in(exam) & EXAM_TWO)

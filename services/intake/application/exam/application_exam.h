@@ -210,6 +210,8 @@ void application_recall_feedback(const struct application_state *state,
 void application_note_absence(struct application_attempts *attempts, wf_date on, bool is_absent);
 void application_sum_up_attempt(const struct application_exam *exam,
                                 struct application_attempt *attempt);
+/* The attempt as the board's report counts it: a failed retake stays failed when an earlier attempt passes after all. */
+struct application_attempt application_attempt_as_made(const struct application_attempt *attempt);
 void application_remember_attempt(struct application_state *state, bool with_paper);
 /* Makes the last earlier attempt the current one again.  Parts that were passed since stay
  * passed. */
