@@ -114,7 +114,6 @@ static void decode_notice(struct wf_payload_reader *reader, const Endorse__V1__R
         return;
     }
     event->notice = (int32_t)from->notice->kind;
-    event->is_offer = from->notice->kind == ENDORSE__V1__READER_NOTICE_KIND__READER_NOTICE_OFFERED;
     PAYLOAD_DATE(reader, event->due, from->notice, due_on);
     PAYLOAD_DATE(reader, event->scores_due, from->notice, scores_due_on);
 }

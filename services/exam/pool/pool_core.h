@@ -110,8 +110,8 @@ struct pool_lent {
     bool opened;
 };
 
-/* Offers within this time share an email, as a calibration and its real work must. */
-#define POOL_OFFERS_TOGETHER WF_MINUTE
+/* Notices within this time share an email, as the offers of a calibration and its real work must. */
+#define POOL_NOTICES_TOGETHER WF_MINUTE
 
 struct pool_reader {
     char id[EXAM_ID_MAX + 1]; /* empty: free */
@@ -132,7 +132,7 @@ struct pool_reader {
     int32_t noticed_kind; /* proto enum ReaderNoticeKind, of the last notice */
     wf_date noticed_on, noticed_due;
     bool noticed_waiting; /* its email is late and has not left yet */
-    wf_time offered_at;   /* when the last offer was emailed */
+    wf_time noticed_at;   /* when it was emailed */
 };
 
 struct pool_slot {
@@ -252,7 +252,6 @@ struct pool_event {
     int32_t lent;
     /* For a notice to a reader: */
     int32_t notice;
-    bool is_offer;
     wf_date due, scores_due;
     /* For a seat's report: */
     char handle[EXAM_ID_MAX + 1];

@@ -42,16 +42,15 @@ static struct wf_verdict share_notice(const struct pool_turn *turn, int32_t who)
     return reader->noticed_waiting ? report_delay(turn, who, &delay) : wf_ignored();
 }
 
-/* Whether the reader's last email also announces this notice.  Notices of one kind and day share an email, but offers
- * do so only if they come together or the email has not left: a reader who has been to the desk would miss a later one. */
+/* Whether the reader's last email also announces this notice.  Notices of one kind and day share an email only if
+ * they come together or the email has not left: a reader who has been to the desk would miss a later one. */
 static bool is_announced(const struct pool_turn *turn, const struct pool_reader *reader)
 {
     const struct pool_event *event = turn->event;
     if (reader->noticed_kind != event->notice || reader->noticed_on != turn->today ||
         reader->noticed_due != event->due)
         return false;
-    return !event->is_offer || reader->noticed_waiting ||
-           turn->now < reader->offered_at + POOL_OFFERS_TOGETHER;
+    return reader->noticed_waiting || turn->now < reader->noticed_at + POOL_NOTICES_TOGETHER;
 }
 
 struct wf_verdict pool_rule_notice(const struct pool_turn *turn)
@@ -63,8 +62,7 @@ struct wf_verdict pool_rule_notice(const struct pool_turn *turn)
     struct pool_reader *reader = &turn->pool->readers[who];
     if (is_announced(turn, reader))
         return share_notice(turn, who);
-    if (event->is_offer)
-        reader->offered_at = turn->now;
+    reader->noticed_at = turn->now;
     reader->noticed_waiting = false;
     reader->noticed_kind = event->notice;
     reader->noticed_on = turn->today;

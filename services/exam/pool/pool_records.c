@@ -54,7 +54,7 @@ static const struct record_member reader_rows[] = {
     RECORD(26, INT, pool_reader, card.avoid_count),
     RECORD(27, INT, pool_reader, missed),
     RECORD(28, INT, pool_reader, silent_until),
-    RECORD(29, LONG, pool_reader, offered_at),
+    RECORD(29, LONG, pool_reader, noticed_at),
     RECORD(34, BOOL, pool_reader, card.has_offices),
     RECORD(35, INT, pool_reader, card.office_count),
 };

@@ -22,6 +22,13 @@ bool reader_gets_papers(const struct reader_state *state)
            !state->has_ended && !state->is_double && !state->is_registrar;
 }
 
+/* An unanswered invitation may have gone to a stranger.  Someone who was entered twice goes on reading. */
+bool reader_hears_of_end(const struct reader_state *state)
+{
+    return (!state->invited_at || state->answered_at) && !state->has_ended && !state->is_double &&
+           !state->is_registrar;
+}
+
 bool reader_has_offices(const struct reader_state *state)
 {
     return state->is_limited || state->agreement_count > 0;
@@ -247,6 +254,10 @@ static struct wf_verdict rule_ordered(struct work *work)
         return wf_applied();
     }
     /* What is left is READER_PAUSE, READER_END, or READER_RESUME. */
+    if (order == READER_END && reader_hears_of_end(after)) {
+        after->links_today = 0; /* the page has promised this email */
+        (void)mail(work, READER_NOTICE_ENDED, WF_NO_DATE, WF_NO_DATE);
+    }
     after->is_paused = order == READER_PAUSE;
     after->has_ended = order == READER_END;
     after->enrolment.active |= order == READER_RESUME;
@@ -318,8 +329,11 @@ static struct wf_verdict rule_gathered(struct work *work)
     return wf_applied();
 }
 
+/* The end of someone's reading closes all their seats, and has its own email. */
 static struct wf_verdict rule_notice(struct work *work)
 {
+    if (work->after->has_ended && work->event->is.notice.kind == READER_NOTICE_CLOSED)
+        return wf_ignored();
     return mail(work, work->event->is.notice.kind, work->event->is.notice.due,
                 work->event->is.notice.scores_due);
 }

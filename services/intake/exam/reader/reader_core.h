@@ -46,7 +46,8 @@ enum reader_notice_id { /* the protocol's ReaderNoticeKind */
                         READER_NOTICE_WELCOME, /* this and the next: to a redactor */
                         READER_NOTICE_CHECK,
                         READER_NOTICE_INVITED, /* this and the next ask for a reader's details */
-                        READER_NOTICE_DETAILS
+                        READER_NOTICE_DETAILS,
+                        READER_NOTICE_ENDED /* by a chief reader */
 };
 enum reader_reason_id {
 #define READER_REASON(symbol, code, text) READER_BECAUSE_##symbol,
@@ -215,6 +216,8 @@ wf_time reader_next_deadline(const void *policy, const void *state);
 bool reader_is_valid(const void *state, const char **broken);
 const char *reader_state_name(int state);
 bool reader_gets_papers(const struct reader_state *state);
+/* Whether ending their reading now would email them. */
+bool reader_hears_of_end(const struct reader_state *state);
 /* Whether there may be an association whose papers the reader does not get. */
 bool reader_has_offices(const struct reader_state *state);
 extern const struct wf_reason reader_reasons[READER_REASON_COUNT];

@@ -247,6 +247,7 @@ static json_t *view_one(void *context, const json_t *asked, struct wf_error *err
     json_t *row = row_json(viewing, entry);
     wf_put_optional(row, "record", state->office[0] ? state->person : "");
     wf_put_number(row, "answeredAt", state->answered_at);
+    wf_put_flag(row, "hearsOfEnd", reader_hears_of_end(state));
     wf_put_flag(row, "hasOwnParts", state->own_parts && !state->office[0]);
     wf_put(row, "agreements", agreements_json(viewing, entry));
     return row;

@@ -109,7 +109,8 @@ static void send_mail(struct wf_plan *plan, const struct intake *intake, const c
                                             [READER_NOTICE_WELCOME] = "exam-redactor-welcome",
                                             [READER_NOTICE_CHECK] = "exam-redactor-waiting",
                                             [READER_NOTICE_INVITED] = "exam-reader-welcome",
-                                            [READER_NOTICE_DETAILS] = "exam-reader-details"};
+                                            [READER_NOTICE_DETAILS] = "exam-reader-details",
+                                            [READER_NOTICE_ENDED] = "exam-reader-ended"};
     Endorse__V1__MailRequested message = ENDORSE__V1__MAIL_REQUESTED__INIT;
     char until[WF_DATE_TEXT], due[WF_DATE_TEXT], scores_due[WF_DATE_TEXT];
     char pass[WF_ID_MAX + 1];
