@@ -26,8 +26,8 @@ struct wf_pending effect_pending(const struct effect *effect, wf_time now)
     bool has_failed = effect->state == EFFECT_WAITING || effect->state == EFFECT_REFUSED;
     bool is_in_line = effect->state == EFFECT_SENDING || effect->state == EFFECT_PACED;
     bool is_retry = has_failed || (is_in_line && effect->detail[0]);
-    return (struct wf_pending){.queue = effect_is_of_desk(&effect->mail) ? WF_QUEUE_NONE
-                                                                         : WF_QUEUE_EMAIL,
+    return (struct wf_pending){.queue = effect_is_confidential(&effect->mail) ? WF_QUEUE_NONE
+                                                                              : WF_QUEUE_EMAIL,
                                .ready = is_in_line && !is_retry,
                                .retry = is_retry,
                                .since = MIN(effect->asked, now)};

@@ -28,8 +28,14 @@ const char *effect_state_name(enum effect_state state);
 int effect_plan(void *service, const void *before, const void *event, struct wf_verdict verdict,
                 const void *after, const void *effects, struct wf_plan *plan,
                 struct wf_error *error);
-/* Letters to exam readers and examinees.  No one may learn which of them failed. */
+/* Letters to exam readers, and most results.  Operations staff may not learn which of them failed. */
+bool effect_is_confidential(const struct effect_mail *mail);
+/* Whether the template gives an examinee a result, a correction of one, or feedback. */
+bool effect_tells_result(const char *template_name);
+/* The confidential letters that are not to examinees.  Coordinators and registrars may not learn of them either. */
 bool effect_is_of_desk(const struct effect_mail *mail);
+/* The index of confidential letters to examinees that have not left.  It is apart from "mails", which operations staff read. */
+#define EFFECT_EXAMINEES_MAILS "examinees-mails"
 /* Whether the letter goes to the person's former address. */
 bool effect_is_to_former(const struct effect_mail *mail);
 

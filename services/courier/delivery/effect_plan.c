@@ -2,7 +2,7 @@
  * to the "asker" that requested the letter, and its row in the operators' list of undelivered letters.  effect_plan, at
  * the end, is the entry point.  A letter that names a deadline and leaves late gives the lost days back: the printed
  * date moves, and the asker is told how far.  Letters of the exam desk are not listed, since that would reveal who is a
- * reader. */
+ * reader.  Those to examinees are listed only for the staff who know the result. */
 #include "courier_pending.h"
 #include "deliveries.h"
 #include "effect_codec.h"
@@ -19,6 +19,7 @@
 #include "endorse/v1/exam.pb-c.h"
 #include "endorse/v1/internal.pb-c.h"
 
+#include <glib.h>
 #include <string.h>
 
 /* ---- reports ---- */
@@ -94,7 +95,8 @@ bool effect_is_to_former(const struct effect_mail *mail)
 }
 
 /* Reports a bounce to the recipient's record.  A bounce of an exam desk letter would reveal who is
- * a reader, so it goes only to the reader's own aggregate. */
+ * a reader, so it goes only to the reader's own aggregate.  That of a result would show operations
+ * staff when it was released, so only the application hears of it. */
 static void report_bounce(const struct effect *before, const struct effect *after,
                           struct wf_plan *plan)
 {
@@ -108,7 +110,7 @@ static void report_bounce(const struct effect *before, const struct effect *afte
     if (strcmp(mail->asker.kind, "reader") == 0) {
         reported.link_generation = mail->link_generation;
         wf_plan_send(plan, WF_MESSAGE_MAIL_REPORTED_READER, mail->asker.id, &reported.base);
-    } else if (!effect_is_of_desk(mail)) {
+    } else if (!effect_is_confidential(mail)) {
         wf_plan_send(plan, WF_MESSAGE_MAIL_REPORTED_PERSON, mail->to_person, &reported.base);
     }
 }
@@ -145,9 +147,30 @@ static void notify_replaced(const struct effect *after, const struct effect_effe
 
 /* ---- the list of what has not left ---- */
 
-bool effect_is_of_desk(const struct effect_mail *mail)
+bool effect_is_confidential(const struct effect_mail *mail)
 {
     return strncmp(mail->template_name, "exam-", 5) == 0;
+}
+
+bool effect_tells_result(const char *template_name)
+{
+    static const char *const results[] = {"exam-feedback",
+                                          "exam-written-feedback",
+                                          "exam-corrected",
+                                          "application-exam-amended",
+                                          "application-exam-rescored",
+                                          NULL};
+    return g_strv_contains(results, template_name);
+}
+
+bool effect_is_of_desk(const struct effect_mail *mail)
+{
+    return effect_is_confidential(mail) && !effect_tells_result(mail->template_name);
+}
+
+static struct wf_bytes list_of(const struct effect *effect)
+{
+    return wf_bytes_of(effect_is_confidential(&effect->mail) ? EFFECT_EXAMINEES_MAILS : "mails");
 }
 
 static void write_row(const char *id, const struct effect *after, struct wf_plan *plan)
@@ -168,7 +191,7 @@ static void write_row(const char *id, const struct effect *after, struct wf_plan
     row.attempt = after->attempt;
     wf_pack(&row.base, &packed);
     wf_plan_index(plan, &(struct wf_index){.op = WF_INDEX_HASH_PUT,
-                                           .name = wf_bytes_of("mails"),
+                                           .name = list_of(after),
                                            .member = wf_bytes_of(id),
                                            .value = wf_buffer_bytes(&packed)});
     wf_buffer_fini(&packed);
@@ -206,12 +229,12 @@ static bool is_misaddressed(const struct effect *effect)
            strcmp(association, STAFF_NETWORK) != 0;
 }
 
-/* Feeds `endorsectl status`.  For a letter of the exam desk, this is the only index of its failure. */
+/* Feeds `endorsectl status`.  For a confidential letter, this is all that operations staff learn of its failure. */
 static void update_conditions(const struct effect *before, const struct effect *after,
                               bool is_removed, struct wf_plan *plan)
 {
     wf_time was = failed_since(before, false), since = failed_since(after, is_removed);
-    if (effect_is_of_desk(&after->mail)) {
+    if (effect_is_confidential(&after->mail)) {
         wf_plan_watch(plan, WF_CONDITION_DESK_MAILS_FAILED, was, since);
         return;
     }
@@ -240,14 +263,17 @@ static void update_undelivered_list(const char *id, const struct effect *before,
     update_conditions(before, after, is_removed, plan);
     if (effect_is_of_desk(&after->mail))
         return;
-    wf_plan_watch(plan, WF_CONDITION_MAILS_RETURNED, returned_since(before), returned_since(after));
-    wf_plan_watch(plan, WF_CONDITION_MAILS_PACED, paced_too_long_from(before),
-                  paced_too_long_from(after));
+    if (!effect_is_confidential(&after->mail)) {
+        wf_plan_watch(plan, WF_CONDITION_MAILS_RETURNED, returned_since(before),
+                      returned_since(after));
+        wf_plan_watch(plan, WF_CONDITION_MAILS_PACED, paced_too_long_from(before),
+                      paced_too_long_from(after));
+    }
     if (after->listed && !is_removed) {
         write_row(id, after, plan);
     } else if (before->listed) {
         wf_plan_index(plan, &(struct wf_index){.op = WF_INDEX_HASH_DROP,
-                                               .name = wf_bytes_of("mails"),
+                                               .name = list_of(after),
                                                .member = wf_bytes_of(id)});
     }
 }

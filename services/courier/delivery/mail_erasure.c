@@ -252,6 +252,8 @@ static int list_unsent(struct mail_erasure *erasure, wf_time now, struct wf_erro
     unsigned partition = (unsigned)wf_config_number(courier->config, "instance");
     for (; partition < WF_PARTITIONS; partition += instances) {
         if (wf_store_hash(store, partition, "mails", take_listed, &erasure->unsent, error) ||
+            wf_store_hash(store, partition, EFFECT_EXAMINEES_MAILS, take_listed, &erasure->unsent,
+                          error) ||
             wf_store_zset(store, partition, "watch:desk-mails-failed", 0, SIZE_MAX, take_watched,
                           &erasure->unsent, error))
             return -1;

@@ -1,7 +1,8 @@
 /* Lets operators and staff handle undelivered letters in bulk.  Both questions here scan the index "mails", which has a
  * row for each listed letter.  mail_causes_answer counts the stuck ones by cause, which is their state and the relay's
  * code.  mail_resend_answer retries the chosen ones as a named "run".  The last few runs are kept in memory, so that a
- * later count can say what became of their letters. */
+ * later count can say what became of their letters.  A question for an association, which only its staff ask, also
+ * covers the confidential letters to its examinees. */
 #include "undelivered_causes.h"
 
 #include "courier.h"
@@ -59,7 +60,8 @@ static void take_row(void *context, struct wf_bytes id, struct wf_bytes value)
 
 /* Calls `each` for every row of "mails" in the partitions of this instance.  No row is kept, because the Today page
  * asks each time that it is shown, and an outage leaves thousands. */
-static int each_row(struct wf_worker *worker, row_f *each, void *context, struct wf_error *error)
+static int each_row(struct wf_worker *worker, bool with_examinees, row_f *each, void *context,
+                    struct wf_error *error)
 {
     struct reading reading = {.each = each, .context = context};
     const struct wf_config *config = wf_worker_config(worker);
@@ -70,6 +72,9 @@ static int each_row(struct wf_worker *worker, row_f *each, void *context, struct
     wf_arena_init(&reading.arena, ROW_ARENA);
     int result =
         wf_store_hashes(wf_worker_store(worker), owned, "mails", take_row, &reading, error);
+    if (!result && with_examinees)
+        result = wf_store_hashes(wf_worker_store(worker), owned, EFFECT_EXAMINEES_MAILS, take_row,
+                                 &reading, error);
     wf_arena_fini(&reading.arena);
     return result;
 }
@@ -83,6 +88,11 @@ static bool is_stuck(const Endorse__V1__MailRow *row)
 {
     return !is_in(row, EFFECT_HELD) && !is_in(row, EFFECT_PACED) && !is_in(row, EFFECT_SENDING) &&
            !is_in(row, EFFECT_ASKED_ANEW);
+}
+
+static bool awaits_retry(const Endorse__V1__MailRow *row)
+{
+    return is_in(row, EFFECT_WAITING) || is_in(row, EFFECT_REFUSED);
 }
 
 static void count_cause(json_t *causes, const Endorse__V1__MailRow *row)
@@ -164,8 +174,32 @@ static void count_row(void *context, Endorse__V1__MailRow *row)
     count_cause(tally->causes, row);
     if (tally->association[0] && json_array_size(tally->letters) < NAMED_MAX)
         wf_append(tally->letters,
-                  json_pack("{s:s,s:s,s:s,s:I}", "asker", row->asker, "code", row->detail, "state",
-                            row->state, "since", (json_int_t)row->at_ms));
+                  json_pack("{s:s,s:s,s:s,s:I,s:b}", "asker", row->asker, "code", row->detail,
+                            "state", row->state, "since", (json_int_t)row->at_ms, "tells_result",
+                            effect_tells_result(row->template_name)));
+}
+
+static void note_failed_result(void *context, Endorse__V1__MailRow *row)
+{
+    const struct tally *tally = context;
+    struct wf_address asker = {0};
+    if (!effect_tells_result(row->template_name) || !is_stuck(row) || awaits_retry(row) ||
+        (tally->association[0] && strcmp(tally->association, row->association) != 0))
+        return;
+    if (json_object_size(tally->letters) < NAMED_MAX && wf_address_parse(row->asker, &asker))
+        wf_put_number(tally->letters, asker.id,
+                      MAX(wf_number_in(tally->letters, asker.id), row->at_ms));
+}
+
+static int answer_failed_results(struct wf_worker *worker, const char *association,
+                                 struct wf_buffer *reply, struct wf_error *error)
+{
+    json_auto_t *failed = json_object();
+    struct tally tally = {.association = association, .letters = failed};
+    if (each_row(worker, /* with_examinees */ true, note_failed_result, &tally, error))
+        return -1;
+    wf_json_dump(failed, reply);
+    return 0;
 }
 
 static int count_fates(struct wf_worker *worker, const struct mail_run *run, GHashTable *listed,
@@ -190,6 +224,8 @@ int mail_causes_answer(void *service, struct wf_worker *worker, const ProtobufCM
                        struct wf_error *error)
 {
     const Endorse__V1__MailCauses *asked = (const Endorse__V1__MailCauses *)payload;
+    if (strcmp(asked->unsent_of, "results") == 0)
+        return answer_failed_results(worker, asked->association, reply, error);
     if (asked->unsent_of[0])
         return effect_unsent_answer(worker, asked->unsent_of, reply, error);
     const struct mail_run *run = find_run(service, asked->run);
@@ -198,7 +234,7 @@ int mail_causes_answer(void *service, struct wf_worker *worker, const ProtobufCM
     struct tally tally = {service, asked->association, run, listed, causes, letters, 0};
     (void)id;
     (void)state;
-    if (each_row(worker, count_row, &tally, error) ||
+    if (each_row(worker, asked->association[0], count_row, &tally, error) ||
         (run && count_fates(worker, run, listed, fates, error)))
         return -1;
     json_auto_t *answer = json_pack("{s:O,s:O,s:O,s:I}", "causes", causes, "letters", letters,
@@ -221,7 +257,7 @@ int mail_causes_answer(void *service, struct wf_worker *worker, const ProtobufCM
  * A letter that was listed after `until_ms` is selected only if it waits for a retry. */
 static bool is_chosen(const Endorse__V1__MailResend *asked, const Endorse__V1__MailRow *row)
 {
-    bool is_waiting = is_in(row, EFFECT_WAITING) || is_in(row, EFFECT_REFUSED);
+    bool is_waiting = awaits_retry(row);
     if (!is_waiting && row->at_ms > asked->until_ms)
         return false;
     if (asked->association[0])
@@ -286,7 +322,7 @@ int mail_resend_answer(void *service, struct wf_worker *worker, const ProtobufCM
     if (wf_worker_is_busy(worker))
         return wf_fail(error, WF_AGAIN, "the courier is busy");
     g_autoptr(GPtrArray) ids = g_ptr_array_new_with_free_func(g_free);
-    if (each_row(worker, choose_row, &(struct selection){asked, ids}, error))
+    if (each_row(worker, asked->association[0], choose_row, &(struct selection){asked, ids}, error))
         return -1;
     struct mail_run *run = begin_run(service, asked->run, wf_worker_now(worker));
     for (guint i = 0; i < ids->len && !(asked->only_one && run->count); i++)

@@ -1,6 +1,6 @@
 /* Answers operators' questions about undelivered letters, and holds the table of all questions that the courier
- * answers.  Ordinary letters are listed a page at a time.  Failed letters of the exam desk could reveal who is a
- * reader, so they are only counted by week, with small counts hidden, and are retried all together. */
+ * answers.  Ordinary letters are listed a page at a time.  Failed confidential letters could reveal a reader or
+ * a result, so they are only counted by week, with small counts hidden, and are retried all together. */
 #include "undelivered_list.h"
 
 #include "cards.h"

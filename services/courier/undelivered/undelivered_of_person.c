@@ -1,5 +1,6 @@
 /* Keeps an index for each asker (the aggregate that requests letters) of its letters that are waiting, were never sent,
- * or were sent again.  A letter's plan updates it, and pages that list someone's emails read it. */
+ * or were sent again.  A letter's plan updates it, and pages that list someone's emails read it.  A second index for each
+ * application says what became of each letter with an exam's result. */
 #include "undelivered_of_person.h"
 
 #include "effect_codec.h"
@@ -41,16 +42,22 @@ static const char *mark_of(const struct effect *effect)
     return is_unsent(effect) ? "unsent" : NULL;
 }
 
-void effect_unsent_plan(const char *id, const struct effect *before, const struct effect *after,
-                        struct wf_plan *plan)
+/* A result that left has a row too, because it takes the place of an earlier one that failed. */
+static const char *result_mark_of(const struct effect *effect)
 {
-    static const char *const shown[] = {"standing", "person", "application", "ratings", NULL};
+    if (strcmp(effect->mail.template_name, "exam-feedback") != 0)
+        return NULL;
+    if (effect->state == EFFECT_SENT)
+        return "sent";
+    return effect_failed(effect->state) ? "failed" : mark_of(effect);
+}
+
+/* A NULL `mark` drops the letter's row. */
+static void write_mark(const char *id, const struct effect *after, const char *kind,
+                       const char *mark, struct wf_plan *plan)
+{
     const struct effect_mail *mail = &after->mail;
-    const char *mark = mark_of(after);
-    bool is_same = g_strcmp0(mark_of(before), mark) == 0;
-    if (is_same || effect_is_of_desk(mail) || !g_strv_contains(shown, mail->asker.kind))
-        return;
-    g_autofree char *asker = g_strjoin("/", mail->asker.kind, mail->asker.id, NULL);
+    g_autofree char *asker = g_strjoin("/", kind, mail->asker.id, NULL);
     g_autofree char *name = index_of(asker);
     json_auto_t *row = json_pack("{s:s s:I s:I s:I}", "letter", mail->template_name, "request",
                                  (json_int_t)mail->link_request, "asked", (json_int_t)after->asked,
@@ -66,6 +73,19 @@ void effect_unsent_plan(const char *id, const struct effect *before, const struc
                                      .member = wf_bytes_of(id),
                                      .value = wf_buffer_bytes(&value)});
     wf_buffer_fini(&value);
+}
+
+void effect_unsent_plan(const char *id, const struct effect *before, const struct effect *after,
+                        struct wf_plan *plan)
+{
+    static const char *const shown[] = {"standing", "person", "application", "ratings", NULL};
+    const struct effect_mail *mail = &after->mail;
+    if (effect_is_of_desk(mail) || !g_strv_contains(shown, mail->asker.kind))
+        return;
+    if (g_strcmp0(mark_of(before), mark_of(after)) != 0)
+        write_mark(id, after, mail->asker.kind, mark_of(after), plan);
+    if (g_strcmp0(result_mark_of(before), result_mark_of(after)) != 0)
+        write_mark(id, after, "results", result_mark_of(after), plan);
 }
 
 static void take_row(void *answer, struct wf_bytes id, struct wf_bytes value)

@@ -151,11 +151,17 @@ static bool picks_sat(const struct listing *listing, const struct row *row)
     return is_absence(row) || (row->attempt.number > 0 && !row->attempt.is_elsewhere);
 }
 
+/* The argument `among`, if it is given, has the wanted applications as its keys. */
+static bool is_wanted(const struct listing *listing, const struct row *row)
+{
+    const json_t *among = json_object_get(listing->asked.arguments, "among");
+    return !among || json_object_get(among, row->id);
+}
+
 static bool picks_sitting(const struct listing *listing, const struct row *row)
 {
     const char *stage = wf_text_in(listing->asked.arguments, "stage");
-    const json_t *among = json_object_get(listing->asked.arguments, "among");
-    if ((among && !json_object_get(among, row->id)) ||
+    if (!is_wanted(listing, row) ||
         (is_absence(row) && !wf_flag_in(listing->asked.arguments, "withAbsences")))
         return false;
     return picks_sat(listing, row) && row->attempt.sitting_on == listing->on &&
@@ -186,7 +192,7 @@ static bool picks_found(const struct listing *listing, const struct row *row)
     const struct intake *intake = listing->asked.intake;
     const char *name = person_directory_name(
         intake, person_directory_continued(intake, row->brief->applicant), row->brief->association);
-    return !row->is_earlier &&
+    return !row->is_earlier && is_wanted(listing, row) &&
            (!find[0] || g_ascii_strcasecmp(find, row->id) == 0 || wf_name_is_found(find, name));
 }
 
@@ -288,7 +294,10 @@ static enum wf_audience audience_of(const struct listing *listing)
 
 static json_t *row_json(const struct listing *listing, const struct row *row)
 {
-    struct examinee_showing at = {audience_of(listing), listing->asked.intake, row};
+    struct row as_shown = *row;
+    struct examinee_showing at = {audience_of(listing), listing->asked.intake, &as_shown};
+    if (at.audience == TO_EXAM_REPORT)
+        as_shown.attempt = application_attempt_as_made(&row->attempt);
     json_t *shown = attempt_view(&at, 0);
     wf_show_f *const more[] = {examinee_view, current_view, earlier_view, open_view, failed_view};
     for (size_t i = 0; i < G_N_ELEMENTS(more); i++) {

@@ -3,8 +3,8 @@
  *
  * Each instance of the courier, the program that sends mail, is asked, and the answers are merged.  The table `causes`
  * turns a state and a reason into words.  Sending again starts a "run" that has the form's ID; the page looks a few
- * times how far it is, and then leads back to the list.  The exam's emails are confidential, so they are only counted
- * by week. */
+ * times how far it is, and then leads back to the list.  The exam's emails are confidential, so operations sees only
+ * their count by week.  A coordinator sees those to examinees. */
 #include "ops_mail.h"
 
 #include "ops.h"
@@ -286,6 +286,7 @@ static void add_letter(struct page *page, const json_t *letter, json_t *model)
     (void)wf_address_parse(wf_text_in(letter, "asker"), &asker);
     const char *person = strcmp(asker.kind, "standing") == 0 ? strchr(asker.id, '~') : NULL;
     wf_put_flag(row, "to_rater", asker.service == WF_REFERENCE);
+    wf_put_flag(row, "tells_result", wf_flag_in(letter, "tells_result"));
     wf_put_text(row, "file",
                 asker.service == WF_REFERENCE || strcmp(asker.kind, "application") == 0 ? asker.id
                                                                                         : "");
@@ -323,7 +324,6 @@ void ops_undelivered(struct page *page)
 static void add_failed_line(struct page *page, struct staff_todo todo)
 {
     json_t *all = ask_causes(page, "", 0), *found = json_object_get(all, "causes"), *cause = NULL;
-    g_autoptr(GPtrArray) unreachable = people_list(page, "unreachable");
     const char *key = NULL;
     int64_t count = 0;
     todo.since = page->web.now;
@@ -334,6 +334,9 @@ static void add_failed_line(struct page *page, struct staff_todo todo)
         count += wf_number_in(cause, "count");
         todo.since = MIN(todo.since, wf_number_in(cause, "since"));
     }
+    if (!count)
+        return;
+    g_autoptr(GPtrArray) unreachable = people_list(page, "unreachable");
     FOR_EACH_IN (letter, json_object_get(all, "letters"))
         count -= has_own_line(letter, unreachable);
     todo.key = page_format(page, "undelivered/%lld", (long long)count);
@@ -352,7 +355,9 @@ void ops_mail_today(struct page *page, const struct wf_health *health)
                               .url = staff_url(page, "/undelivered"),
                               .button = TEXT_SEE_EMAILS};
     const struct wf_finding *trouble = ops_mail_trouble(health);
-    if (health->findings[WF_CONDITION_MAILS_FAILED].applies ||
+    /* The condition for an examinee's email is reported only by the hour, so the courier is asked without it. */
+    if (wf_health_is_running(health, WF_COURIER) ||
+        health->findings[WF_CONDITION_MAILS_FAILED].applies ||
         health->findings[WF_CONDITION_MAILS_MISADDRESSED].applies)
         add_failed_line(page, todo);
     if (trouble) {

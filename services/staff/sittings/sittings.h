@@ -21,6 +21,13 @@ extern const struct staff_field venue_field;
 /* Reads the day of a sitting into an ExamScheduled. */
 extern const struct staff_field sitting_field;
 
+/* ---- sittings_undelivered.c ---- */
+
+/* Adds a line to Today for each examinee whose result, correction, or feedback did not arrive. */
+page_f sittings_add_undelivered;
+/* Sets "result_fate" in the attempts of the route's application, which are newest first.  It is "" if the result left. */
+void sittings_mark_undelivered(struct page *page, json_t *attempts);
+
 /* ---- sittings_exam_forms.c ---- */
 
 /* If the form schedules, this adds the menu for the examinee's category to {{>sittings_menus.html}}.  `on` is the day of the

@@ -193,6 +193,9 @@ void sittings_examinee(struct page *page)
     if (!examinee)
         return;
     wf_date on = sittings_date(wf_text_in(examinee, "on"));
+    json_auto_t *attempts = json_pack("[O]", examinee);
+    (void)json_array_extend(attempts, json_object_get(examinee, "earlier"));
+    sittings_mark_undelivered(page, attempts);
     wf_put_flag(examinee, "has_begun", on && on <= page->today);
     if (!json_object_get(examinee, "advice"))
         wf_put_text(examinee, "advice",

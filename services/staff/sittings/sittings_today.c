@@ -83,6 +83,7 @@ void sittings_today(struct page *page)
     add_waiting(page, sittings_ask(page, "waiting", json_pack("{s:i}", "limit", 1)));
     FOR_EACH_IN (sitting, sittings)
         add_sitting(page, sitting);
+    sittings_add_undelivered(page);
     if (sittings && json_array_size(sittings) == 0)
         staff_beside(page, &(struct staff_beside){.side = STAFF_FIRST_STEPS,
                                                   .label = TEXT_FIRST_STEP,
