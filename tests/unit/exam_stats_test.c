@@ -129,6 +129,22 @@ START_TEST(spec_3_4_severity_of_an_incomplete_table)
 }
 END_TEST
 
+/* Reader 0 is 1, 2, and 6 points above reader 1.  The paired t test gives 4.3027 * sqrt(7 / 3) for chance. */
+START_TEST(gaps_between_partners_by_hand)
+{
+    static const struct stats_observation observations[] = {{0, 0, 11}, {0, 1, 10}, {1, 0, 5},
+                                                            {1, 1, 3},  {2, 1, 14}, {2, 0, 20}};
+    struct stats_severity severity[3];
+    stats_severity(observations, 6, 3, 3, severity);
+    ck_assert_double_eq_tol(severity[0].gap, 3, 1e-9);
+    ck_assert_double_eq_tol(severity[1].gap, -3, 1e-9);
+    ck_assert_double_eq_tol(severity[0].chance, 6.5724, 1e-3);
+    ck_assert(isnan(severity[2].gap));
+    stats_severity(observations, 2, 1, 3, severity);
+    ck_assert(isnan(severity[0].chance));
+}
+END_TEST
+
 START_TEST(spec_3_5_lottery_by_hand)
 {
     /* cut 2: readers 0 and 1 pass the first exam, 0 and 2 both, 1 and 2 the first */

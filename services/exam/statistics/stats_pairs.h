@@ -55,6 +55,9 @@ struct stats_severity {
     double raw;      /* mean residual: positive is lenient */
     double shrunk;   /* raw * n / (n + 10) */
     double min, max; /* 95 % interval of the shrunk value */
+    /* The mean of their score minus their partner's, if each exam has two readers.  Chance alone keeps it within
+     * `chance` of 0 in 95 % of cases.  NaN where the data define none. */
+    double gap, chance;
 };
 /* The additive fit score = exam + reader, readers' effects summing to 0 over the readings.  `result`
  * has one entry a reader. */

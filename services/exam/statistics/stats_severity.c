@@ -55,18 +55,40 @@ static uint32_t count_observed(const double *observations_of, uint32_t count)
     return observed;
 }
 
-/* The residuals' spread, with the degrees of freedom that the fit has used taken off. */
+/* The degrees of freedom that the fit has left. */
+static double freedom_of(const struct fit *fit)
+{
+    return (double)fit->count - count_observed(fit->exam_n, fit->exams) -
+           count_observed(fit->reader_n, fit->readers) + 1;
+}
+
+/* The residuals' spread. */
 static double residual_deviation(const struct fit *fit)
 {
-    double sum = 0;
-    double free_count = (double)fit->count - count_observed(fit->exam_n, fit->exams) -
-                        count_observed(fit->reader_n, fit->readers) + 1;
+    double sum = 0, free_count = freedom_of(fit);
     for (size_t i = 0; i < fit->count; i++) {
         const struct stats_observation *seen = &fit->observations[i];
         double rest = seen->score - fit->exam[seen->exam] - fit->reader[seen->reader];
         sum += rest * rest;
     }
     return free_count > 0 ? sqrt(sum / free_count) : NAN;
+}
+
+/* A score is half the gap away from its pair's mean, and a gap has twice the variance of a score. */
+static void add_gaps(const struct fit *fit, double deviation, struct stats_severity *result)
+{
+    g_autofree double *means = g_new0(double, fit->exams);
+    const struct stats_observation *end = fit->observations + fit->count;
+    double t_95 = isnan(deviation) ? NAN : sqrt(stats_f_quantile(.95, 1, freedom_of(fit)));
+    for (const struct stats_observation *seen = fit->observations; seen < end; seen++)
+        means[seen->exam] += seen->score / fit->exam_n[seen->exam];
+    for (const struct stats_observation *seen = fit->observations; seen < end; seen++)
+        result[seen->reader].gap += 2 * (seen->score - means[seen->exam]);
+    for (uint32_t i = 0; i < fit->readers; i++) {
+        double n = fit->reader_n[i];
+        result[i].gap = n > 0 ? result[i].gap / n : NAN;
+        result[i].chance = n > 0 ? t_95 * deviation * sqrt(2 / n) : NAN;
+    }
 }
 
 void stats_severity(const struct stats_observation *observations, size_t count, uint32_t exams,
@@ -99,6 +121,7 @@ void stats_severity(const struct stats_observation *observations, size_t count, 
                                             .min = shrunk - reach,
                                             .max = shrunk + reach};
     }
+    add_gaps(&fit, deviation, result);
     free(memory);
 }
 

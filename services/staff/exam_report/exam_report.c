@@ -2,7 +2,7 @@
  * how often readers agree.  Intake gives a row for each attempt, and the rates and times are counted here.  The exam
  * program counts the agreement, and the page does without it if that program is silent.  Part one of the exam is scored
  * by its correct answers, and part two is the essays.  See SPEC.md, "The exam's report". */
-#include "staff_page.h"
+#include "exam_report.h"
 
 #include "wf_category_names.h"
 
@@ -148,7 +148,7 @@ static void add_times(struct page *page, json_t *model, const json_t *attempts)
 
 /* ---- agreement ---- */
 
-static json_t *range_model(struct page *page, const json_t *criterion, const char *name)
+json_t *exam_report_range(struct page *page, const json_t *criterion, const char *name)
 {
     const json_t *range = json_object_get(criterion, name);
     int min = percent_of(wf_number_in(range, "least"), wf_number_in(criterion, "papers")),
@@ -199,8 +199,8 @@ static void add_agreement(struct page *page, json_t *model, const struct period 
             wf_append(rows,
                       json_pack("{s:s s:s s:o s:o}", "label", title_of(page, forms, rubric, id),
                                 "papers", wf_number(wf_number_in(criterion, "papers")), "same",
-                                range_model(page, criterion, "same"), "near",
-                                range_model(page, criterion, "near")));
+                                exam_report_range(page, criterion, "same"), "near",
+                                exam_report_range(page, criterion, "near")));
         }
     }
     wf_put(model, "criteria", rows);

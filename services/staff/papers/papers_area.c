@@ -95,6 +95,7 @@ static const struct staff_route routes[] = {
     {STAFF_POST, "/A/papers/{}", STAFF_CHIEF_READER, papers_direct},
     {STAFF_POST, "/A/papers/{}/committee", STAFF_CHIEF_READER, papers_call},
     STAFF_GET_AND_POST("/A/papers/{}/feedback", STAFF_CHIEF_READER, papers_feedback),
+    {STAFF_GET, "/A/reader-agreement", STAFF_CHIEF_READER, papers_agreement},
     {STAFF_GET, "/A/committee", STAFF_BLIND, committee_list},
     {STAFF_GET, "/A/committee/{}", STAFF_BLIND, committee_show},
     {STAFF_POST, "/A/committee/{}", STAFF_BLIND, committee_show},
@@ -103,6 +104,7 @@ static const struct staff_route routes[] = {
 static const struct staff_link links[] = {
     {STAFF_MENU, 60, "/A/papers", TEXT_PAPERS, NULL},
     {STAFF_MENU, 64, "/A/committee", TEXT_COMMITTEE, NULL},
+    {STAFF_MENU, 65, "/A/reader-agreement", TEXT_AGREEMENT_MENU, NULL},
     {0},
 };
 

@@ -112,7 +112,7 @@ void papers_feedback(struct page *page)
     json_auto_t *paper = papers_ask_one(page, "feedback");
     if (!paper)
         return;
-    bool is_secret = wf_flag_in(papers_ask_form(page, paper), "isSecret");
+    bool is_secret = wf_flag_in(papers_ask_form(page, wf_text_in(paper, "examForm")), "isSecret");
     if (page_is_waiting(page))
         return;
     if (wf_flag_in(paper, "mayEdit") && !is_secret) {

@@ -7,11 +7,11 @@
 
 enum { NAME_LETTERS = 6, NAMES_MAX = 200 };
 
-static const json_t *ask_names(struct page *page, const json_t *papers)
+const json_t *papers_ask_names(struct page *page, const json_t *holders, const char *member)
 {
     json_t *readers = page_keep(page, json_array()), *names = page_keep(page, json_object());
-    FOR_EACH_IN (paper, papers)
-        (void)json_array_extend(readers, json_object_get(paper, "seats"));
+    FOR_EACH_IN (holder, holders)
+        (void)json_array_extend(readers, json_object_get(holder, member));
     for (size_t at = 0; at < json_array_size(readers);) {
         json_t *some = json_array();
         for (; at < json_array_size(readers) && json_array_size(some) < NAMES_MAX; at++)
@@ -58,7 +58,8 @@ json_t *papers_ask_list(struct page *page, const char *kind)
         json_deep_copy(staff_ask_list(page, WF_MESSAGE_PAPERS_READ, PAPERS_OWNER, asked));
     if (!list)
         return NULL;
-    const json_t *rows = json_object_get(list, "rows"), *names = ask_names(page, rows);
+    const json_t *rows = json_object_get(list, "rows"),
+                 *names = papers_ask_names(page, rows, "seats");
     FOR_EACH_IN (row, rows)
         describe(page, row, names);
     wf_put_text(list, "pages", staff_pages(page, (size_t)wf_number_in(list, "total")));
@@ -87,7 +88,8 @@ json_t *papers_ask_one(struct page *page, const char *view)
         return NULL;
     if (wf_flag_in(json_object_get(paper, "is"), "reader"))
         add_shortage(page, paper);
-    describe(page, paper, ask_names(page, page_keep(page, json_pack("[O]", paper))));
+    describe(page, paper,
+             papers_ask_names(page, page_keep(page, json_pack("[O]", paper)), "seats"));
     wf_put_flag(paper, "narrow", true);
     return paper;
 }
@@ -101,12 +103,11 @@ json_t *papers_ask_words(struct page *page, const json_t *paper, bool marks_name
                               wf_text_in(paper, "edited"), "marksNames", marks_names));
 }
 
-const json_t *papers_ask_form(struct page *page, const json_t *paper)
+const json_t *papers_ask_form(struct page *page, const char *form)
 {
-    struct page_call call = {
-        .message = WF_MESSAGE_PAPER_TEXT_READ,
-        .to = "intake",
-        .data = json_pack("{s:s s:s}", "view", "form", "form", wf_text_in(paper, "examForm")),
-        .is_optional = true};
+    struct page_call call = {.message = WF_MESSAGE_PAPER_TEXT_READ,
+                             .to = "intake",
+                             .data = json_pack("{s:s s:s}", "view", "form", "form", form),
+                             .is_optional = true};
     return page_query(page, &call)->json;
 }

@@ -22,7 +22,7 @@ void papers_show(struct page *page)
     if (!paper)
         return;
     const char *language = wf_text_in(paper, "language");
-    const char *title = wf_text_in(papers_ask_form(page, paper), "title");
+    const char *title = wf_text_in(papers_ask_form(page, wf_text_in(paper, "examForm")), "title");
     wf_put_text(paper, "form_title", title[0] ? title : wf_text_in(paper, "examForm"));
     wf_put_text(paper, "language_name", wf_label("language", language, language));
     page_show(page, "papers_paper.html", page_format(page, "%s", wf_text_in(paper, "paper")),

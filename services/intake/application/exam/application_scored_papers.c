@@ -22,6 +22,7 @@
  * the handle. */
 #define TAKEN_BACK "~"
 enum { GROUPS_MAX = 150 }; /* as many as fit in one question to exam */
+enum { RUN = 25 * STAFF_REPORT_GROUP, RUNS_PAPERS_MAX = 5 * RUN }; /* these leave room for marks */
 enum { KEY_LENGTH = 16 };
 /* The words of an entry.  The handle is its member in the index. */
 enum { RUBRIC, TIME, ASSOCIATION, SITTING, HANDLE, WORDS };
@@ -191,18 +192,56 @@ static json_t *groups_of(const GPtrArray *entries, const char *scope, const json
     return result;
 }
 
-int report_pass_on(struct intake *intake, struct wf_staff_request *request, struct wf_error *error)
+/* The entries in the order of their times, or NULL on failure. */
+static GPtrArray *read_entries(const struct intake *intake, struct wf_error *error)
 {
-    const Endorse__V1__StaffQuestion *question = (const void *)request->payload;
-    Endorse__V1__StaffQuestion passed = *question;
     g_autoptr(GPtrArray) entries = g_ptr_array_new_with_free_func(g_free);
-    struct wf_buffer text = {0};
     bool everywhere[WF_PARTITIONS];
     memset(everywhere, true, sizeof everywhere);
     if (wf_store_hashes(wf_worker_store(intake->worker), everywhere, SCORED, take_entry, entries,
                         error))
-        return -1;
+        return NULL;
     g_ptr_array_sort(entries, by_time);
+    return g_steal_pointer(&entries);
+}
+
+json_t *report_runs(const struct intake *intake, const char *scope, struct wf_error *error)
+{
+    g_autoptr(GPtrArray) entries = read_entries(intake, error);
+    g_autoptr(GPtrArray) by_age = g_ptr_array_new(); /* the runs, by their latest papers */
+    json_auto_t *runs = json_object();
+    size_t papers = 0;
+    for (guint i = 0; entries && i < entries->len; i++) {
+        g_auto(GStrv) words = g_strsplit(entries->pdata[i], " ", 0);
+        if (g_strv_length(words) != WORDS || strcmp(words[ASSOCIATION], TAKEN_BACK) == 0 ||
+            !wf_office_serves(scope, words[ASSOCIATION]))
+            continue;
+        if (!json_object_get(runs, words[RUBRIC]))
+            wf_put(runs, words[RUBRIC], json_pack("[[]]"));
+        json_t *list = json_object_get(runs, words[RUBRIC]),
+               *run = json_array_get(list, json_array_size(list) - 1);
+        if (json_array_size(run) == RUN)
+            wf_append(list, run = json_array());
+        wf_append(run, json_string(words[HANDLE]));
+        (void)g_ptr_array_remove(by_age, run);
+        g_ptr_array_add(by_age, run);
+        papers++;
+    }
+    for (guint i = 0; papers > RUNS_PAPERS_MAX; i++) {
+        papers -= json_array_size(by_age->pdata[i]);
+        (void)json_array_clear(by_age->pdata[i]);
+    }
+    return entries ? json_incref(runs) : NULL;
+}
+
+int report_pass_on(struct intake *intake, struct wf_staff_request *request, struct wf_error *error)
+{
+    const Endorse__V1__StaffQuestion *question = (const void *)request->payload;
+    Endorse__V1__StaffQuestion passed = *question;
+    g_autoptr(GPtrArray) entries = read_entries(intake, error);
+    struct wf_buffer text = {0};
+    if (!entries)
+        return -1;
     json_auto_t *asked = json_loads(question->json, 0, NULL),
                 *groups = groups_of(entries, question->association, asked);
     wf_json_dump(groups, &text);

@@ -5,6 +5,8 @@
 #include "application_core.h"
 #include "intake.h"
 
+#include <jansson.h>
+
 #define REPORT_CANARY_FORM "canary-1"
 
 /* Within an application's plan, notes when a paper is first scored, and when it is taken back. */
@@ -14,5 +16,8 @@ void report_note_result(const struct intake *intake, struct wf_plan *plan,
 /* Turns the {from, until} of EXAM_AGREEMENT_ASKED into the groups of papers that exam is to count. */
 int report_pass_on(struct intake *intake, struct wf_staff_request *request,
                    struct wf_error *error) WF_MUST_CHECK;
+/* The scored papers of one office as {rubric: [[handle]]}, in the order in which they were first scored, or NULL on
+ * failure.  Each list is cut into fixed runs, and the oldest runs are emptied until the rest fit a question. */
+json_t *report_runs(const struct intake *intake, const char *scope, struct wf_error *error);
 
 #endif

@@ -6,6 +6,7 @@
 #include "office.h"
 
 #include "intake_paper_gather.h"
+#include "reader_roll.h"
 #include "report.h"
 #include "wf_arena.h"
 #include "wf_member.h"
@@ -99,6 +100,30 @@ static int pass_loads(const struct own *own, struct wf_staff_request *request,
     return 0;
 }
 
+/* Asks how the office's readers agree.  Nothing of the asker's question is passed on, so they choose no period.  An
+ * erased reader may have been the asker, and so is among their marks. */
+static int pass_partners(const struct own *own, struct wf_staff_request *request,
+                         struct wf_error *error)
+{
+    json_auto_t *marks = json_object(), *runs = report_runs(own->intake, own->scope, error);
+    if (!runs || office_mark_question(own, marks, error))
+        return -1;
+    const GPtrArray *roll = reader_roll(own->intake, error);
+    if (!roll)
+        return -1;
+    g_autoptr(GString) left_out = g_string_new(
+        wf_text_in(json_object_get(marks, "members"), wf_staff_account(request->actor)));
+    for (guint i = 0; i < roll->len; i++) {
+        const struct reader_entry *reader = roll->pdata[i];
+        if (reader->state.erased)
+            g_string_append_printf(left_out, " %s", reader->id);
+    }
+    json_auto_t *asked = json_pack("{s:O s:s s:s}", "runs", runs, "marks", left_out->str, "own",
+                                   wf_text_in(marks, "own"));
+    pack_question(request, asked);
+    return 0;
+}
+
 /* Returns the actor's marks, for an act that depends on reading the paper.  The string belongs to `marks`.  Returns
  * NULL on failure, as when the paper's form is secret from the actor. */
 static const char *marks_of_actor(const struct own *own, const struct wf_staff_request *request,
@@ -145,8 +170,11 @@ static int pass_vote(const struct own *own, const struct wf_staff_request *reque
 
 int office_pass_on(const struct own *own, struct wf_staff_request *request, struct wf_error *error)
 {
-    if (request->message == WF_MESSAGE_EXAM_AGREEMENT_ASKED)
-        return report_pass_on(own->intake, request, error);
+    if (request->message == WF_MESSAGE_EXAM_AGREEMENT_ASKED) {
+        const Endorse__V1__StaffQuestion *question = (const void *)request->payload;
+        return question->role & STAFF_CHIEF_READER ? pass_partners(own, request, error)
+                                                   : report_pass_on(own->intake, request, error);
+    }
     if (request->message == WF_MESSAGE_PAPERS_READ)
         return pass_question(own, request, error);
     if (request->message == WF_MESSAGE_READER_LOADS_READ)
