@@ -74,7 +74,9 @@ BENCHES = {bench.command.split()[0]: bench for bench in (
     Bench("assign", 1, "{sizes[2][exams]} exams in {sizes[2][cpu_ms]} ms; one more in {sizes[2][arrival_us_p50]} µs"),
     Bench("policy", 1, "{evaluations_per_s} full files judged a second"),
     Bench("desk", 1, '"not yours" takes {first_p50_us} µs and "not there" {absent_p50_us} µs; Mann-Whitney p = {mann_whitney_p}'),
-    Bench("redaction", 1, "{essays} essays: {caught} of {details} details caught, {covered_whole} of them whole; {false_alarms} false alarms"),
+    Bench("redaction", 1, "{essays} essays: {caught} of {details} details caught, {covered_whole} of them whole; {false_alarms} false alarms; "
+                          "{caught_unchecked} caught with no one to check. {ordinary_essays} essays with ordinary names: {ordinary_caught} of "
+                          "{ordinary_details} details caught, {removed_unasked} other words removed unasked"),
 )}
 GOALS = {
     "start": (Goal("versions_share", "at most {} times as long", most=1.25),),

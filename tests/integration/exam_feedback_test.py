@@ -18,7 +18,7 @@ NAMES = ("Norabel Whitquill", "Samwell Oyelark", "Gretel Palmquince")
 FEEDBACK, NOTES, PRIVATE = ("zebrafish", "marzipan", "tamarind"), ("kumquat", "pangolin", "hibiscus"), "nutmeg"
 DRAFT, APPROVED, CORRECTED = "persimmon", "saffron", "juniper"
 MARKERS = (*FEEDBACK, *NOTES, PRIVATE, DRAFT, APPROVED, CORRECTED)
-EMPLOYER = "Quillhaven Family Center"
+EMPLOYER, PROGRAM = "Quillhaven Family Center", "Home Visiting"
 OLD_FEEDBACK = "Exam feedback has waited a long time"
 LABELS = ("feedback", "committee-note", "edited-feedback")
 
@@ -57,6 +57,7 @@ class Seat:
 
     def lock(self, points):
         signature = f"Ask me, {self.reader.name}. Is this {self.exams.cases[0].name}, of {EMPLOYER.split()[0]}? Then {self.exams.cases[0].raters[0].name} knows."
+        signature += f" Is it {PROGRAM}? I like {PROGRAM.lower()}."
         review = self.review(points, feedback=padded(f"{FEEDBACK[self.number]}. {signature}", 6000), remarks=PRIVATE,
                              committee_note=padded(f"{NOTES[self.number]}. {signature}", 3000))
         assert "You have not written why" not in review.text
@@ -70,7 +71,7 @@ class Office:
         self.exams, self.case, self.workspace = exams, exams.cases[0], Workspace(exams)
         self.chief, self.registrar = self.add("chief-reader"), self.add("registrar")
         exams.publish(self.case.event("exam.scheduled", {"examId": "EX-1", "sittingOn": exams.sitting_day(), "holdResults": True}))
-        exams.publish(self.case.event("person.profile.changed", {"employers": [EMPLOYER]}, f"person/{self.case.person}"))
+        exams.publish(self.case.event("person.profile.changed", {"employers": [EMPLOYER], "programmes": [PROGRAM]}, f"person/{self.case.person}"))
         exams.sit(self.case)
         self.handle = exams.sealed()
         self.paper = f"{BASE}/papers/{self.handle}"
@@ -143,6 +144,7 @@ def the_chief_reader_edits(office, reader):
     assert markers_in(editor.html) == set(FEEDBACK), editor
     assert marked_in(editor) == set(NAMES)
     assert re.search(r"Is this \[NAME\].*?, of \[EMPLOYER\]\? Then \[PERSON\]", editor.text), editor.text[:900]
+    assert "Is it [PROGRAM]? I like home visiting." in editor.text, "a gap in ordinary words would tell the program"
     assert office.case.name.split()[1] not in editor.html, "a reader's guess names the writer"
     former = office.add("chief-reader", email=reader.address).get(editor.path)
     assert "Another chief reader must" in former.text and not markers_in(former.html), former

@@ -6,6 +6,7 @@
 #include "intake_paper_redact.h"
 #include "redact_fold.h"
 #include "wf_arena.h"
+#include "wf_seal.h"
 
 #include "endorse/v1/exam.pb-c.h"
 
@@ -28,7 +29,7 @@ static const char *const planted[] = {"Wilhelmina Ostrander-Probe",
                                       "Wílhelmína",
                                       "Minchen",
                                       "Tenfold Meadow Agency",
-                                      "tenfold-meadow agency",
+                                      "tenfold-Meadow agency",
                                       "Probeville",
                                       "w.probe@tenfold.example",
                                       "(555) 010-3344",
@@ -199,6 +200,26 @@ START_TEST(spec_10_3_newer_rules_bring_nothing_back)
         .begin = 9, .end = 13, .rule = REDACT_BY_LOWER, .judgement = HIT_GOES};
     ck_assert(redact_learn(dictionary, REDACT_NAME, "Hope Example", true));
     ck_assert_str_eq(redacted("Hope has hope too."), "[NAME] has [NAME] too.");
+}
+END_TEST
+
+START_TEST(a_text_that_readers_have_keeps_the_old_mark_until_it_changes)
+{
+    Endorse__V1__PaperAnswer answer = ENDORSE__V1__PAPER_ANSWER__INIT, *list[] = {&answer};
+    Endorse__V1__PaperText stored = ENDORSE__V1__PAPER_TEXT__INIT;
+    struct wf_buffer packed = {0};
+    answer.prompt = "vignette-1";
+    answer.text = "In [PROGRAMME] with Zorvane";
+    stored.answers = list;
+    stored.n_answers = 1;
+    wf_pack(&stored.base, &packed);
+    wf_sha256(wf_buffer_bytes(&packed), state->text.sha256);
+    wf_buffer_fini(&packed);
+    state->text.version = 1;
+    ck_assert(redact_learn(dictionary, REDACT_PROGRAMME, "Tiny Lanterns", false));
+    ck_assert_str_eq(redacted("In Tiny Lanterns with Zorvane"), answer.text);
+    ck_assert(redact_learn(dictionary, REDACT_PERSON, "Zorvane", true));
+    ck_assert_str_eq(redacted("In Tiny Lanterns with Zorvane"), "In [PROGRAM] with [PERSON]");
 }
 END_TEST
 

@@ -94,7 +94,7 @@ static void make_paper(int kind)
         made->is.gathered.text.sha256[0] = has("different") ? 2 : 1;
         made->is.gathered.text.sealed.length = 1;
         made->is.gathered.tokens[made->is.gathered.token_count++].kind = has("different") ? 2 : 1;
-        made->is.gathered.hit_count = has("uncertain") || has("proposed");
+        made->is.gathered.hit_count = has("uncertain") || has("proposed") || has("certain");
         made->is.gathered.check = has("always")  ? WF_CHECK_ALWAYS
                                   : has("never") ? WF_CHECK_NEVER
                                                  : WF_CHECK_DOUBTS;
@@ -102,11 +102,19 @@ static void make_paper(int kind)
         made->is.gathered.crowded = has("crowded");
         made->is.gathered.hits[0] = (struct intake_paper_named_hit){
             "vignette-1",
-            {.begin = 5, .end = 9, .rule = has("proposed") ? REDACT_BY_CAPITALS : REDACT_BY_NEAR}};
+            {.begin = 5,
+             .end = 9,
+             .certain = has("certain"),
+             .rule = has("proposed") ? REDACT_BY_CAPITALS : REDACT_BY_NEAR}};
+        for (int i = 0; i < COUNT(word); i++) {
+            (void)redact_kind_find(word[i], &made->is.gathered.hits[0].hit.kind);
+            (void)redact_rule_find(word[i], &made->is.gathered.hits[0].hit.rule);
+        }
         break;
     case INTAKE_PAPER_EVENT_CHECKED:
         made->is.checked.version = number(2);
         made->is.checked.gathering = has("stale") ? 99 : 0;
+        made->is.checked.is_complete = has("page");
         made->is.checked.span_count = number(3) > 0;
         made->is.checked.spans[0] =
             (struct intake_paper_named_hit){"vignette-1", {.begin = 5, .end = number(3)}};
@@ -158,8 +166,8 @@ static const char *tell_paper(struct wf_buffer *did, struct wf_buffer *facts)
                      paper->text.version, paper->answers.length + paper->text.sealed.length,
                      paper->hit_count, effects.paper.result.passed ? "passed" : "failed",
                      effects.paper.result.score_hundredths);
-    if (paper->hits[0].judgement == HIT_GOES)
-        wf_buffer_text(facts, "; hit is removed");
+    wf_buffer_text(facts,
+                   intake_paper_hit_goes(&paper->hits[0]) ? "; hit is removed" : "; hit stays");
     if (paper->hits[0].rule == REDACT_BY_HUMAN)
         wf_buffer_text(facts, "; hit by hand");
     for (int i = 0; i < COUNT(operators); i++)

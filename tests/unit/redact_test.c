@@ -204,7 +204,8 @@ static const struct {
     {"Alice Wren", "I would wait.\nWren", "I would wait.\n<Wren:part>"},
     {"Marisol Quintero", "Yours, Marisol Q.", "Yours, <Marisol Q:part>."},
     {"Alice Wren", "A. Wren is afraid.", "<A. Wren:also-in-the-vignette> is afraid."},
-    {"Alice Wren", "It is plan A. Wren cries.", "It is plan <A. Wren:also-in-the-vignette> cries."},
+    {"Alice Wren", "It is plan A. Wren cries.", "It is plan A. <Wren:also-in-the-vignette> cries."},
+    {"Beth Ives", "We made a plan B. I would ask.", "We made a plan B. I would ask."},
     {"Alice Wren", "Yours,\nB. Wren", "Yours,\n<B. Wren:also-in-the-vignette>"},
     {"Alice Wren", "Wren\nI would ask Wren.",
      "<Wren:also-in-the-vignette>\nI would ask <Wren:also-in-the-vignette>."},
@@ -216,6 +217,82 @@ START_LOOP_TEST(a_signature_goes_with_its_initials, 0, sizeof signatures / sizeo
     ck_assert(redact_learn(dictionary, REDACT_NAME, signatures[_i].writer, true));
     redact_allow(allowed, "Wren");
     ck_assert_str_eq(seen(signatures[_i].text), signatures[_i].then);
+}
+END_TEST
+
+static const struct {
+    enum redact_kind kind;
+    const char *name, *text, *then;
+} phrases[] = {
+    /* Ordinary words are a question, whose answer starts as no. */
+    {REDACT_EMPLOYER, "Private Practice", "She is in private practice.",
+     "She is in <private practice:used-as-a-word>."},
+    {REDACT_EMPLOYER, "Private Practice", "Private practice is lonely.",
+     "<Private practice:used-as-a-word> is lonely."},
+    {REDACT_EMPLOYER, "Private Practice", "two private practices",
+     "two <private practices:used-as-a-word>"},
+    {REDACT_EMPLOYER, "Bridges", "Bridges take time.", "<Bridges:used-as-a-word> take time."},
+    {REDACT_EMPLOYER, "Bright Morning Center", "It is a bright morning.",
+     "It is a <bright morning:used-as-a-word>."},
+    {REDACT_PROGRAMME, "Home Visiting", "I like home-visiting.",
+     "I like <home-visiting:used-as-a-word>."},
+    {REDACT_PROGRAMME, "Dyadic Therapy", "I offer dyadic therapy.",
+     "I offer <dyadic therapy:used-as-a-word>."},
+    {REDACT_CONTACT, "home.visiting", "I like home visiting.",
+     "I like <home visiting:used-as-a-word>."},
+    {REDACT_PLACE, "Long Beach", "It is a long beach.", "It is a <long beach:lower-case>."},
+    {REDACT_EMPLOYER, "Little Acorns", "Look at little acorns.",
+     "Look at <little acorns:used-as-a-word>."},
+    {REDACT_EMPLOYER, "Home Visiting", "She is at home visiting him.",
+     "She is at <home visiting:used-as-a-word> him."},
+    /* Names are not. */
+    {REDACT_PROGRAMME, "Home Visiting", "I studied Home Visiting.", "I studied [PROGRAM]."},
+    {REDACT_EMPLOYER, "Private Practice", "Private Practice is mine.", "[EMPLOYER] is mine."},
+    {REDACT_EMPLOYER, "Larkspindle Services", "in larkspindle services", "in [EMPLOYER]"},
+    {REDACT_EMPLOYER, "Little Acorns", "We sing at little acorns.", "We sing at [EMPLOYER]."},
+    {REDACT_EMPLOYER, "Family Services", "I worked at family services.", "I worked at [EMPLOYER]."},
+    {REDACT_EMPLOYER, "Bridges", "Bridges hired me.", "<Bridges:also-a-word> hired me."},
+    {REDACT_CONTACT, "home.visiting", "I am home.visiting there.", "I am [CONTACT] there."},
+    {REDACT_PLACE, "12 High Street", "I live at 12 high street.", "I live at 12 [PLACE]."},
+    {REDACT_NAME, "Hope Baker", "I am hope baker.", "I am [NAME]."},
+    {REDACT_PERSON, "Grace Field", "I asked grace field.", "I asked [PERSON]."},
+    /* No match crosses the end of a sentence. */
+    {REDACT_PROGRAMME, "Home Visiting", "I was home. Visiting is hard.",
+     "I was home. Visiting is hard."},
+    {REDACT_PROGRAMME, "Home Visiting", "I was home.Visiting is hard.",
+     "I was home.Visiting is hard."},
+    {REDACT_PROGRAMME, "Home Visiting", "(at home).\nVisiting is hard.",
+     "(at home).\nVisiting is hard."},
+    {REDACT_PROGRAMME, "Home Visiting", "I was home. Visitng is hard.",
+     "I was home. Visitng is hard."},
+    {REDACT_PERSON, "Grace Field", "It took grace. Field notes help.",
+     "It took grace. Field notes help."},
+    {REDACT_PERSON, "Mary", "I asked Mary. Main ideas help.", "I asked [PERSON]. Main ideas help."},
+    {REDACT_NAME, "Avie", "It cost 5010. 4477 babies came.", "It cost 5010. 4477 babies came."},
+    /* Initials, abbreviations, and the end of a line end no sentence. */
+    {REDACT_NAME, "Avery J. Baker", "I am Avery J. Baker.", "I am [NAME]."},
+    {REDACT_NAME, "Avie", "Call 555. 010. 4477", "Call [CONTACT]"},
+    {REDACT_EMPLOYER, "St Odile Clinic", "At St. Odile Clinic", "At [EMPLOYER]"},
+    {REDACT_EMPLOYER, "Fable Co Family Care", "At Fable Co. Family Care", "At [EMPLOYER]"},
+    {REDACT_EMPLOYER, "Fable Behav. Health", "At Fable Behav. Health", "At [EMPLOYER]"},
+    {REDACT_EMPLOYER, "Private Practice", "At Private\nPractice", "At [EMPLOYER]"},
+};
+
+START_LOOP_TEST(ordinary_words_are_asked_about_and_no_match_leaves_its_sentence, 0,
+                sizeof phrases / sizeof phrases[0])
+{
+    dictionary->count = dictionary->short_count = 0;
+    ck_assert(redact_learn(dictionary, phrases[_i].kind, phrases[_i].name, false));
+    ck_assert(redact_learn_phone(dictionary, "555 010 4477"));
+    ck_assert_str_eq(seen(phrases[_i].text), phrases[_i].then);
+}
+END_TEST
+
+START_TEST(an_ordinary_phrase_shelters_no_name)
+{
+    ck_assert(redact_learn(dictionary, REDACT_EMPLOYER, "Hope Baker Counseling", false));
+    ck_assert(redact_learn(dictionary, REDACT_NAME, "Hope Baker", true));
+    ck_assert_str_eq(seen("in hope baker counseling"), "in [NAME] counseling");
 }
 END_TEST
 

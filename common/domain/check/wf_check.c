@@ -1,5 +1,5 @@
 /* The form on which a redactor removes from an exam paper whatever would identify its writer.  The paper comes with
- * "hits", passages that may do so.  A settled hit is always removed, any other has a checkbox, and the redactor can
+ * "hits", passages that may do so.  A settled hit cannot be put back, any other has a checkbox, and the redactor can
  * type further words to remove.
  *
  * check_choose() turns the posted form into "spans", the byte ranges to replace.  check_model() makes the page or its
@@ -21,7 +21,7 @@ enum { WORDS_MAX = 8000, LINES_MAX = 100 };
 
 static bool is_settled(const Endorse__V1__RedactionHit *hit)
 {
-    return hit->certain || hit->removed;
+    return hit->certain;
 }
 
 /* Whether it is the writer's name, which someone in the vignette has too. */
@@ -30,11 +30,12 @@ static bool is_shared_name(const Endorse__V1__RedactionHit *hit)
     return !is_settled(hit) && strcmp(hit->rule, "also-in-the-vignette") == 0;
 }
 
-/* Whether a proposal is checked by default. A name used as an ordinary word is not: removing "May"
- * from "May I come in?" would reveal the name. */
+/* Whether a box starts checked.  That of ordinary words does not: removing "May" from "May I come in?" would reveal
+ * the name, and the gap in "a therapist in private practice" the employer. */
 static bool is_advised(const Endorse__V1__RedactionHit *hit)
 {
-    return !hit->kept && strcmp(hit->rule, "used-as-a-word") != 0 && !is_shared_name(hit);
+    return hit->removed ||
+           (!hit->kept && strcmp(hit->rule, "used-as-a-word") != 0 && !is_shared_name(hit));
 }
 
 static bool was_posted(const json_t *post, const char *name, size_t number)

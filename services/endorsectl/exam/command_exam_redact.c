@@ -62,7 +62,7 @@ static json_t *hit_json(const Endorse__V1__RedactionShown *shown, size_t index)
     return json_pack("{s:i,s:s,s:i,s:i,s:s%,s:s,s:s,s:b}", "number", (int)index + 1, "prompt",
                      hit->prompt, "begin", (int)hit->begin, "end", (int)hit->end, "text",
                      text + begin, end > begin ? end - begin : 0, "kind", hit->kind, "rule",
-                     hit->rule, "certain", (int)hit->certain);
+                     hit->rule, "certain", hit->certain || hit->removed);
 }
 
 static void print_shown(const struct ctl *ctl, const Endorse__V1__RedactionShown *shown)
@@ -105,18 +105,6 @@ struct spans {
     size_t count;
 };
 
-static const char *placeholder_of(const char *kind)
-{
-    static const char *const known[][2] = {{"name", "[NAME]"},           {"person", "[PERSON]"},
-                                           {"employer", "[EMPLOYER]"},   {"place", "[PLACE]"},
-                                           {"programme", "[PROGRAMME]"}, {"contact", "[CONTACT]"}};
-    for (size_t i = 0; i < sizeof known / sizeof known[0]; i++) {
-        if (strcmp(known[i][0], kind) == 0)
-            return known[i][1];
-    }
-    return "[REMOVED]";
-}
-
 static int put_span(struct spans *spans, const char *prompt, unsigned begin, unsigned end,
                     const char *placeholder, struct wf_error *error)
 {
@@ -144,8 +132,7 @@ static int accept_numbers(const Endorse__V1__RedactionShown *shown, const char *
         if (*end || number == 0 || number > shown->n_hits)
             return wf_fail(error, WF_CONFIG, "There is no passage %s to accept.", one);
         const Endorse__V1__RedactionHit *hit = shown->hits[number - 1];
-        if (put_span(spans, hit->prompt, hit->begin, hit->end, placeholder_of(hit->kind), error) <
-            0)
+        if (put_span(spans, hit->prompt, hit->begin, hit->end, hit->placeholder, error) < 0)
             return -1;
     }
     return 0;

@@ -17,7 +17,8 @@ static const char *text_of(struct page *page, const json_t *pieces)
 /* Intake puts "[NAME]" and the like in the place of the writer's details. */
 static bool has_placeholder(const char *text)
 {
-    return g_regex_match_simple("\\[(NAME|PERSON|EMPLOYER|PLACE|PROGRAMME|CONTACT)\\]", text, 0, 0);
+    return g_regex_match_simple("\\[(NAME|PERSON|EMPLOYER|PLACE|PROGRAM|PROGRAMME|CONTACT)\\]",
+                                text, 0, 0);
 }
 
 static bool has_names(const json_t *pieces)

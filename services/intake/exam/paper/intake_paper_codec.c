@@ -387,7 +387,8 @@ static void take_spans(struct wf_payload_reader *reader, Endorse__V1__RedactionS
         PAYLOAD_FIELD(reader, event->is.checked.spans[i].prompt, redaction_span, row, prompt);
         span->begin = row->begin;
         span->end = row->end;
-        span->kind = REDACT_OTHER;
+        span->kind = strcmp(row->placeholder, REDACT_OLD_PROGRAM_MARK) == 0 ? REDACT_PROGRAMME
+                                                                            : REDACT_OTHER;
         span->blank = row->placeholder[0] == '\0';
         for (unsigned kind = 0; kind < REDACT_KIND_COUNT; kind++) {
             if (strcmp(redact_placeholder((enum redact_kind)kind), row->placeholder) == 0)
@@ -413,6 +414,7 @@ static void decode_check_done(struct wf_payload_reader *reader, const ProtobufCM
     decode_signed(reader, payload, event);
     event->is.checked.version = from->text_version;
     event->is.checked.gathering = from->gathering;
+    event->is.checked.is_complete = true;
     take_spans(reader, from->accepted, from->n_accepted, event);
 }
 

@@ -209,8 +209,28 @@ static const struct intake_paper_hit *find_span(const struct intake_paper_hit *l
 
 bool intake_paper_hit_lasts(const struct intake_paper_hit *hit)
 {
-    return hit->rule == REDACT_BY_HUMAN ||
+    return (hit->rule == REDACT_BY_HUMAN && hit->judgement != HIT_STAYS) ||
            (redact_is_proposal(hit->rule) && hit->judgement == HIT_GOES);
+}
+
+/* Whether a passage surely holds the writer's name or contact details.  Any email address may be theirs.  An answer
+ * that is removed whole (REDACT_BY_LONG) has no other hits, so its names would come back with it. */
+static bool is_writers_own(const struct intake_paper_hit *hit)
+{
+    return hit->certain && (hit->kind == REDACT_NAME || hit->kind == REDACT_CONTACT ||
+                            hit->rule == REDACT_BY_OWN || hit->rule == REDACT_BY_LONG);
+}
+
+bool intake_paper_hit_goes(const struct intake_paper_hit *hit)
+{
+    return hit->judgement == HIT_GOES || is_writers_own(hit) ||
+           (hit->certain && hit->judgement != HIT_PUT_BACK);
+}
+
+bool intake_paper_hit_is_final(const struct intake_paper_state *state,
+                               const struct intake_paper_hit *hit)
+{
+    return is_writers_own(hit) || (state->text.version > 0 && intake_paper_hit_goes(hit));
 }
 
 /* Takes the new hits, keeping a redactor's decisions and additions.  Returns true if any needs a
@@ -361,17 +381,23 @@ static enum intake_paper_reason_id check_spans(const struct intake_paper_state *
                                                               : INTAKE_PAPER_REASON_NONE;
 }
 
-/* Applies the spans that a redactor wants removed.  An uncertain hit goes if it is among them, and otherwise stays
- * unless it was decided before.  A span that matches no hit is added as one. */
+/* Applies the spans that a redactor wants removed.  A hit goes if it is among them, and an open doubt otherwise
+ * stays.  A complete list also puts back what it leaves out, unless that is final.  A span that matches no hit is added
+ * as one. */
 static void apply_decisions(struct intake_paper_state *after, const struct intake_paper_hit *spans,
-                            int32_t count)
+                            int32_t count, bool is_complete)
 {
     FOR_EACH (hit, hits, after) {
         const struct intake_paper_hit *span = find_span(spans, count, hit);
-        if (span)
+        if (span) {
             hit->blank = span->blank;
-        if (!hit->certain && (span || hit->judgement == HIT_OPEN))
-            hit->judgement = span ? HIT_GOES : HIT_STAYS;
+            hit->judgement = HIT_GOES;
+        } else if (is_complete && intake_paper_hit_goes(hit) &&
+                   !intake_paper_hit_is_final(after, hit)) {
+            hit->judgement = hit->certain ? HIT_PUT_BACK : HIT_STAYS;
+        } else if (!hit->certain && hit->judgement == HIT_OPEN) {
+            hit->judgement = HIT_STAYS;
+        }
     }
     for (int32_t i = 0; i < count; i++) {
         const struct intake_paper_hit *span = &spans[i];
@@ -403,7 +429,7 @@ static struct wf_verdict rule_checked(struct work *work)
     reason = check_spans(after, spans, count);
     if (reason != INTAKE_PAPER_REASON_NONE)
         return refuse(reason);
-    apply_decisions(after, spans, count);
+    apply_decisions(after, spans, count, work->event->is.checked.is_complete);
     after->read |= after->unread;
     memset(after->questioned, 0, sizeof after->questioned);
     gather(work);

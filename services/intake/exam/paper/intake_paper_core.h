@@ -57,13 +57,14 @@ struct intake_paper_token {
     int32_t kind; /* the protocol's TokenKind */
     uint8_t bytes[INTAKE_PAPER_TOKEN];
 };
-enum intake_paper_judgement { HIT_OPEN, HIT_GOES, HIT_STAYS };
+/* HIT_STAYS answers a doubt, and so ends if the hit becomes certain.  HIT_PUT_BACK overrules a certain hit. */
+enum intake_paper_judgement { HIT_OPEN, HIT_GOES, HIT_STAYS, HIT_PUT_BACK };
 struct intake_paper_hit {
     int32_t prompt; /* index of the prompt on the form */
     uint32_t begin, end;
     uint8_t kind, rule; /* of redact_core.h */
     bool certain;
-    uint8_t judgement; /* enum intake_paper_judgement, for an uncertain hit */
+    uint8_t judgement; /* enum intake_paper_judgement */
     bool blank;        /* removed without a placeholder */
 };
 struct intake_paper_named_hit { /* a hit in an event, which names its prompt */
@@ -170,6 +171,7 @@ struct intake_paper_event {
         struct {
             uint32_t version;
             uint32_t gathering; /* the job whose hits the redactor saw; 0: not given */
+            bool is_complete;   /* the spans are all that goes, so any other passage is put back */
             int32_t span_count;
             struct intake_paper_named_hit spans[INTAKE_PAPER_HITS];
         } checked;
@@ -228,6 +230,11 @@ enum wf_redaction_check intake_paper_check_policy(const struct wf_policy_book *b
                                                   const char *code, wf_time now);
 /* Whether a passage stays removed even when a later job does not find it. */
 bool intake_paper_hit_lasts(const struct intake_paper_hit *hit);
+/* Whether a passage is removed as things stand. */
+bool intake_paper_hit_goes(const struct intake_paper_hit *hit);
+/* Whether it is removed, and no one can put it back. */
+bool intake_paper_hit_is_final(const struct intake_paper_state *state,
+                               const struct intake_paper_hit *hit);
 bool intake_paper_is_canary(const struct intake_paper_state *state);
 
 /* Whether an operator may see the writer now. */

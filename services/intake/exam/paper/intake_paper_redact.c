@@ -1,9 +1,9 @@
 /* Redacts all answers of a paper.  The first section fills the dictionary with the names in people's records.
  * redact_essay() then searches each answer, and writes it again with a placeholder for each passage that goes.  A hit
  * is such a passage, as byte offsets in one answer.  It is either a match with the dictionary, or a proposal: something
- * that only looks as if it identified someone.  Certain hits are removed at once, and the others if a redactor has said
- * so.  Where no one checks (`unattended`), uncertain hits count as certain, except names that are used as ordinary
- * words or are the vignette's, whose gaps would tell them.  See SPEC.md, "Redaction".
+ * that only looks as if it identified someone.  Certain hits are removed unless a redactor has put them back, and the
+ * others if a redactor has said so.  Where no one checks (`unattended`), uncertain hits count as certain, except names
+ * that are used as ordinary words or are the vignette's, whose gaps would tell them.  See SPEC.md, "Redaction".
  *
  * An answer with nothing left reads [REMOVED], and never falls back to the original. A paper holds 400 passages, and
  * an answer that would use them up is removed whole. Proposals are added only until the paper has 200. New proposals
@@ -12,6 +12,7 @@
 
 #include "redact_fold.h"
 #include "wf_arena.h"
+#include "wf_seal.h"
 #include "wf_wipe.h"
 
 #include "endorse/v1/exam.pb-c.h"
@@ -41,7 +42,8 @@ void redact_learn_companion(struct redact_dictionary *dictionary,
 }
 
 /* Learns each comma-separated part of an address, such as street and town.  Short parts such as a
- * state's code or "Apt 4" are skipped, because they would match common words. */
+ * state's code or "Apt 4" are skipped, because they would match common words.  A part with a number, such as the
+ * street, is a contact detail too. */
 static void learn_address(struct redact_dictionary *dictionary, const char *address)
 {
     enum { LETTERS_MIN = 4 };
@@ -52,6 +54,8 @@ static void learn_address(struct redact_dictionary *dictionary, const char *addr
             letters += g_unichar_isalpha(g_utf8_get_char(at)) != 0;
         if (letters >= LETTERS_MIN)
             (void)redact_learn(dictionary, REDACT_PLACE, *part, false);
+        if (letters >= LETTERS_MIN && strpbrk(*part, "0123456789"))
+            (void)redact_learn(dictionary, REDACT_CONTACT, *part, false);
         explicit_bzero(*part, strlen(*part));
     }
 }
@@ -239,7 +243,7 @@ static int by_position(const void *one, const void *other)
     return a->end > b->end ? -1 : a->end < b->end;
 }
 
-/* Collects the passages to remove, in order: certain ones, and those a redactor accepted or added. */
+/* Collects the passages to remove, in order: those found, as a redactor judged them, and those added. */
 static size_t collect_going(const struct intake_paper_state *state,
                             const struct redact_result *result, const struct answer *answer,
                             struct intake_paper_hit *going)
@@ -247,11 +251,11 @@ static size_t collect_going(const struct intake_paper_state *state,
     size_t count = 0;
     FOR_EACH (hit, hits, result) {
         const struct intake_paper_hit *known = find_stored_hit(state, hit);
-        if (hit->prompt != answer->prompt ||
-            !(hit->certain || (known && known->judgement == HIT_GOES)))
-            continue;
-        going[count] = *hit;
-        going[count++].blank = known && known->blank;
+        struct intake_paper_hit judged = *hit;
+        judged.judgement = known ? known->judgement : HIT_OPEN;
+        judged.blank = known && known->blank;
+        if (hit->prompt == answer->prompt && intake_paper_hit_goes(&judged))
+            going[count++] = judged;
     }
     FOR_EACH (hit, hits, state) {
         if (hit->prompt == answer->prompt && intake_paper_hit_lasts(hit) &&
@@ -288,7 +292,7 @@ static uint32_t letter_end(const struct answer *answer, uint32_t at)
 /* Writes the redacted answer, with a terminating NUL.  Overlapping passages share the first one's placeholder, and
  * an answer of which nothing is left becomes a single placeholder. */
 static void write_answer(const struct intake_paper_state *state, const struct redact_result *result,
-                         const struct answer *answer, struct wf_buffer *text)
+                         const struct answer *answer, bool has_old_mark, struct wf_buffer *text)
 {
     struct intake_paper_hit going[2 * INTAKE_PAPER_HITS];
     size_t count = collect_going(state, result, answer, going);
@@ -299,7 +303,9 @@ static void write_answer(const struct intake_paper_state *state, const struct re
         if (begin >= at) {
             wf_buffer_append(text, answer->text + at, begin - at);
             if (!going[i].blank)
-                wf_buffer_text(text, redact_placeholder((enum redact_kind)going[i].kind));
+                wf_buffer_text(text, has_old_mark && going[i].kind == REDACT_PROGRAMME
+                                         ? REDACT_OLD_PROGRAM_MARK
+                                         : redact_placeholder((enum redact_kind)going[i].kind));
         }
         at = end > at ? end : at;
     }
@@ -311,22 +317,20 @@ static void write_answer(const struct intake_paper_state *state, const struct re
     wf_buffer_append(text, "", 1);
 }
 
-void redact_essay(const struct redact_dictionary *dictionary, const struct wf_exam_form *form,
-                  const struct intake_paper_state *state, const Endorse__V1__EssaySubmitted *essay,
-                  struct redact_result *result)
+static void write_text(const struct wf_exam_form *form, const struct intake_paper_state *state,
+                       const Endorse__V1__EssaySubmitted *essay, bool has_old_mark,
+                       struct redact_result *result)
 {
     Endorse__V1__PaperText message = ENDORSE__V1__PAPER_TEXT__INIT;
     Endorse__V1__PaperAnswer answers[INTAKE_PAPER_PROMPTS];
     Endorse__V1__PaperAnswer *list[INTAKE_PAPER_PROMPTS];
     struct wf_buffer texts[INTAKE_PAPER_PROMPTS] = {{0}};
-    find_all(dictionary, form, essay, result);
-    keep_removed(state, result);
     for (int32_t i = 0; i < form->prompt_count; i++) {
         const struct wf_exam_prompt *prompt = &form->prompts[i];
         struct answer answer = answer_of(essay, form, i);
         if (!answer.text)
             continue;
-        write_answer(state, result, &answer, &texts[i]);
+        write_answer(state, result, &answer, has_old_mark, &texts[i]);
         endorse__v1__paper_answer__init(&answers[i]);
         answers[i].prompt = prompt->id;
         answers[i].text = (char *)texts[i].data;
@@ -337,6 +341,24 @@ void redact_essay(const struct redact_dictionary *dictionary, const struct wf_ex
     wf_pack(&message.base, &result->text);
     for (size_t i = 0; i < INTAKE_PAPER_PROMPTS; i++)
         wf_buffer_wipe(&texts[i]);
+}
+
+void redact_essay(const struct redact_dictionary *dictionary, const struct wf_exam_form *form,
+                  const struct intake_paper_state *state, const Endorse__V1__EssaySubmitted *essay,
+                  struct redact_result *result)
+{
+    uint8_t digest[sizeof state->text.sha256];
+    find_all(dictionary, form, essay, result);
+    keep_removed(state, result);
+    /* The spelling of a mark is no reason to replace a text that readers have. */
+    if (state->text.version > 0) {
+        write_text(form, state, essay, true, result);
+        wf_sha256(wf_buffer_bytes(&result->text), digest);
+        if (memcmp(digest, state->text.sha256, sizeof digest) == 0)
+            return;
+        wf_buffer_wipe(&result->text);
+    }
+    write_text(form, state, essay, false, result);
 }
 
 void redact_result_fini(struct redact_result *result)

@@ -96,8 +96,9 @@ int intake_paper_show_answers(const struct intake *intake, const char *handle,
         shown.hits = intake_paper_pack_hits(paper, paper->hits, paper->hit_count, hits);
         for (int32_t i = 0; i < paper->hit_count; i++) {
             const struct intake_paper_hit *hit = &paper->hits[i];
-            shown.hits[i]->removed = hit->judgement == HIT_GOES;
-            shown.hits[i]->kept = hit->judgement == HIT_STAYS;
+            shown.hits[i]->certain = intake_paper_hit_is_final(paper, hit);
+            shown.hits[i]->removed = intake_paper_hit_goes(hit);
+            shown.hits[i]->kept = !shown.hits[i]->removed && hit->judgement != HIT_OPEN;
             if (!hit->blank)
                 shown.hits[i]->placeholder = redact_placeholder((enum redact_kind)hit->kind);
         }

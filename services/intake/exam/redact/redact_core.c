@@ -8,7 +8,8 @@
  *
  * A name that is also an ordinary word, such as Will or Hope, is uncertain where it could be that word, because
  * "[NAME] I ask?" would give away the name May. For the same reason, a name of the vignette stays even if it is the
- * writer's too, unless it is a signature or a person removes it. */
+ * writer's too, unless it is a signature or a person removes it.  So do the words
+ * "in private practice", whatever the writer's employer is called. */
 #include "redact_reading.h"
 
 #include <string.h>
@@ -129,6 +130,16 @@ static const struct redact_token *token(const struct search *search, uint32_t of
     return index < search->text->count ? &search->text->tokens[index] : NULL;
 }
 
+/* Whether a match may go on to the token at this offset: only a space or less comes before it, and no sentence ends
+ * there.  No period ends one where the name on record has it too. */
+static bool is_joined(const struct search *search, uint32_t offset, bool has_period_on_record)
+{
+    const struct reading in = {.text = search->text};
+    return offset == 0 ||
+           (token(search, offset)->gap <= REDACT_GAP_SPACE &&
+            (has_period_on_record || !reading_follows_full_stop(&in, search->at + offset)));
+}
+
 /* Matches an entry's letters here, whether its words are separated, run together, or hyphenated.  A
  * trailing "s" (plural or possessive) is allowed.  Returns the number of tokens matched. */
 static uint32_t match_letters(const struct search *search, const struct redact_entry *entry,
@@ -143,7 +154,8 @@ static uint32_t match_letters(const struct search *search, const struct redact_e
                 current = token(search, taken);
                 bool parted = l == 0; /* the entry has two words here */
                 if (!current || current->kind != REDACT_LETTERS ||
-                    (taken && current->gap > (parted ? REDACT_GAP_SPACE : REDACT_GAP_TIGHT)))
+                    (!parted && current->gap > REDACT_GAP_TIGHT) ||
+                    !is_joined(search, taken, parted && entry->after_period >> w & 1))
                     return 0;
                 taken++;
                 used = 0;
@@ -239,6 +251,55 @@ static struct hit judge_term(const struct search *search, struct hit hit)
                : (struct hit){0};
 }
 
+/* Whether the tokens are words of the language, with no capital but the one that begins a sentence. */
+static bool is_ordinary_phrase(const struct search *search, uint32_t tokens)
+{
+    const struct reading in = {.text = search->text};
+    const struct redact_token *first = token(search, 0);
+    for (uint32_t i = 0; i < tokens; i++) {
+        const struct redact_token *word = token(search, i);
+        bool is_word = word->is.ordinary || word->term_words || (tokens > 1 && word->is.derived);
+        bool may_have_capital = reading_opens(&in, search->at + i) && (i == 0 || !first->capital);
+        if (!is_word || word->capitals || (word->capital && !may_have_capital))
+            return false;
+    }
+    /* One word that begins a sentence is a name in "Bridges hired me", or if it has a capital elsewhere too. */
+    return tokens > 1 || !first->capital ||
+           !(first->is.seen_capital || IS(&in, search->at + 1, AFTER_PERSON));
+}
+
+/* Ordinary words name a workplace in "I worked at family services" and "we do that at little acorns", but not in "she
+ * is at home visiting her mother" or "look at little acorns". */
+static bool stands_as_workplace(const struct reading *in, uint32_t at, uint32_t tokens)
+{
+    if (!reading_is(in, at - 1, "at") || !reading_goes_on(in, at) ||
+        reading_is(in, at - 2, "look*|stare*|gaz*|smil*|aim*|good|better|best|bad|skilled"))
+        return false;
+    bool is_distinctive = false;
+    for (uint32_t i = at; tokens > 1 && i < at + tokens; i++)
+        is_distinctive |= !reading_is(in, i, "SMALL|GENERIC|ABSTRACT|OF_ORGANIZATION|OF_WORKPLACE");
+    return is_distinctive ||
+           reading_is(in, at - 2, "work|worked|job|years|interned|internship|here");
+}
+
+/* Judges a name of anything but a person that reads as ordinary words.  They may still name a workplace, a street after
+ * a house number, or a mailbox if no space parts them. */
+static struct hit judge_phrase(const struct search *search, struct hit hit)
+{
+    const struct reading in = {.text = search->text};
+    if (!hit.tokens || hit.kind == REDACT_NAME || hit.kind == REDACT_PERSON ||
+        !is_ordinary_phrase(search, hit.tokens))
+        return hit;
+    if (hit.kind == REDACT_EMPLOYER && stands_as_workplace(&in, search->at, hit.tokens))
+        return hit;
+    if (hit.kind == REDACT_EMPLOYER || hit.kind == REDACT_PROGRAMME)
+        return doubt(hit, REDACT_BY_AS_WORD);
+    if (hit.tokens == 1 || token(search, 1)->gap < REDACT_GAP_SPACE ||
+        reading_at(&in, search->at - 1)->kind == REDACT_DIGITS)
+        return hit;
+    return doubt(hit, hit.kind == REDACT_PLACE ? REDACT_BY_LOWER : REDACT_BY_AS_WORD);
+}
+
 /* A single word that also appears in the vignette is kept.  If it is the writer's own name, a redactor
  * decides. */
 static struct hit judge_single(const struct search *search, const struct redact_entry *entry,
@@ -289,7 +350,8 @@ static struct hit match_near(const struct search *search, const struct redact_en
     struct hit hit = {.kind = entry->kind, .rule = REDACT_BY_NEAR};
     for (uint8_t w = 0; w < entry->count; w++) {
         const struct redact_token *here = token(search, w);
-        if (!here || here->kind != REDACT_LETTERS || (w && here->gap > REDACT_GAP_SPACE))
+        if (!here || here->kind != REDACT_LETTERS ||
+            !is_joined(search, w, entry->after_period >> w & 1))
             return (struct hit){0};
         if (redact_is_same(&here->word, &entry->words[w]))
             continue;
@@ -323,8 +385,7 @@ static struct hit match_initials(const struct search *search, const struct redac
     for (uint8_t w = 0; w < entry->count; w++) {
         const struct redact_token *here = token(search, w);
         if (!here || here->kind != REDACT_LETTERS || here->word.length != 1 || !here->capital ||
-            (w && here->gap > REDACT_GAP_SPACE) ||
-            here->word.letters[0] != entry->words[w].letters[0])
+            !is_joined(search, w, false) || here->word.letters[0] != entry->words[w].letters[0])
             return (struct hit){0};
         hit.certain |= here->stop;
     }
@@ -346,9 +407,8 @@ static struct hit match_some_initials(const struct search *search, const struct 
         const struct redact_token *here = token(search, first->capitals ? 0 : found);
         uint32_t letter = first->capitals ? found : 0;
         if (here && here->kind == REDACT_LETTERS && here->capital &&
-            (first->capitals
-                 ? letter < here->word.length
-                 : here->word.length == 1 && (!found || here->gap <= REDACT_GAP_SPACE)) &&
+            (first->capitals ? letter < here->word.length
+                             : here->word.length == 1 && is_joined(search, found, false)) &&
             here->word.letters[letter] == entry->words[w].letters[0] && !(entry->small >> w & 1))
             found++;
         else if (!found && !(entry->small >> w & 1))
@@ -428,7 +488,7 @@ static uint32_t read_digits(const struct search *search, uint32_t digits[static 
     *count = 0;
     for (;; taken++) {
         const struct redact_token *here = token(search, taken);
-        if (!here || here->kind != REDACT_DIGITS || (taken && here->gap > REDACT_GAP_SPACE))
+        if (!here || here->kind != REDACT_DIGITS || !is_joined(search, taken, false))
             return taken;
         for (uint8_t i = 0; i < here->word.length; i++) {
             if (*count == 2 * REDACT_WORD)
@@ -506,9 +566,7 @@ static uint32_t count_initials_after(const struct reading *in,
         const struct redact_token *letter = reading_at(in, at);
         bool is_beside = count ? letter->gap <= REDACT_GAP_SPACE
                                : letter->gap == REDACT_GAP_SPACE && !letter->sign;
-        bool is_word = reading_is(in, at, "i|a|y|o") && !letter->stop &&
-                       (reading_goes_on(in, at + 1) || reading_at(in, at + 1)->sign == '?');
-        if (!is_beside || letter->new_line || is_word ||
+        if (!is_beside || letter->new_line || reading_is_one_letter_word(in, at) ||
             !is_own_initial(dictionary, letter, reading_at(in, name)))
             return count;
     }
@@ -524,14 +582,19 @@ static bool has_sentence_after(const struct reading *in, uint32_t index)
     return false;
 }
 
+static bool is_label(const struct reading *in, uint32_t letter)
+{
+    return reading_is(in, letter - 1, "plan|option|part|question|vignette|vitamin") &&
+           reading_goes_on(in, letter);
+}
+
 /* Whether the writer's initial stands right before the name.  A letter that may label something, as in "A. Wren is
  * afraid" or "plan A. Wren cries", counts only if no sentence follows. */
 static bool has_initial_before(const struct reading *in, const struct redact_dictionary *dictionary,
                                uint32_t index)
 {
     const struct redact_token *name = reading_at(in, index), *letter = reading_at(in, index - 1);
-    bool may_be_label = letter->new_line || !letter->stop ||
-                        reading_is(in, index - 2, "plan|option|part|question|vignette|vitamin");
+    bool may_be_label = letter->new_line || !letter->stop || is_label(in, index - 1);
     return name->gap <= REDACT_GAP_SPACE && !name->new_line &&
            is_own_initial(dictionary, letter, name) &&
            !(may_be_label && has_sentence_after(in, index));
@@ -566,10 +629,32 @@ static bool is_better(const struct hit *a, const struct hit *b)
     return a->kind < b->kind;
 }
 
-static void consider(struct hit *best, struct hit hit)
+/* A phrase is judged before it is compared, so that it cannot win against a person's name inside it. */
+static void consider(const struct search *search, struct hit *best, struct hit hit)
 {
+    hit = judge_phrase(search, hit);
     if (is_better(&hit, best))
         *best = hit;
+}
+
+/* Marks a longer name that holds the writer's name or contact details, such as "Quillington Counseling", so that no
+ * one can put it back. */
+static struct hit judge_own(const struct search *search, const struct redact_dictionary *dictionary,
+                            struct hit hit)
+{
+    if (!hit.certain || hit.kind == REDACT_NAME || hit.kind == REDACT_CONTACT)
+        return hit;
+    for (struct search inside = *search; inside.at < search->at + hit.tokens; inside.at++) {
+        for (int32_t i = 0; i < dictionary->count; i++) {
+            const struct redact_entry *entry = &dictionary->entries[i];
+            if (entry->kind != REDACT_NAME && entry->kind != REDACT_CONTACT)
+                continue;
+            struct hit own = match_whole(&inside, entry);
+            if (own.tokens && own.certain)
+                hit.rule = REDACT_BY_OWN;
+        }
+    }
+    return hit;
 }
 
 static struct hit best_of_words(const struct search *search,
@@ -580,19 +665,19 @@ static struct hit best_of_words(const struct search *search,
         const struct redact_entry *entry = &dictionary->entries[i];
         if (entry->digits)
             continue;
-        consider(&best, match_whole(search, entry));
+        consider(search, &best, match_whole(search, entry));
         if (best.certain && best.tokens >= entry->count)
             continue;
-        consider(&best, match_initials(search, entry));
-        consider(&best, match_near(search, entry));
-        consider(&best, match_beginning(search, entry));
-        consider(&best, match_first_word(search, entry));
-        consider(&best, match_some_initials(search, entry));
-        consider(&best, match_cut_name(search, entry));
+        consider(search, &best, match_initials(search, entry));
+        consider(search, &best, match_near(search, entry));
+        consider(search, &best, match_beginning(search, entry));
+        consider(search, &best, match_first_word(search, entry));
+        consider(search, &best, match_some_initials(search, entry));
+        consider(search, &best, match_cut_name(search, entry));
     }
     for (int32_t i = 0; !best.tokens && i < dictionary->short_count; i++)
         best = match_short_form(search, &dictionary->short_forms[i]);
-    best = best.tokens ? judge_term(search, best) : best;
+    best = best.tokens ? judge_own(search, dictionary, judge_term(search, best)) : best;
     return best.tokens && best.kind == REDACT_NAME ? judge_signature(search, dictionary, best)
                                                    : best;
 }
@@ -621,21 +706,27 @@ static uint32_t absorb_initial(const struct redact_text *text, uint32_t at, uint
         return text->tokens[at].begin;
     const struct redact_token *before = &text->tokens[at - 1];
     bool initial = before->kind == REDACT_LETTERS && before->word.length == 1 && before->capital &&
-                   before->stop && text->tokens[at].gap <= REDACT_GAP_SPACE;
+                   before->stop && text->tokens[at].gap <= REDACT_GAP_SPACE &&
+                   !is_label(&(struct reading){.text = text}, at - 1);
     return initial ? before->begin : text->tokens[at].begin;
 }
 
 /* Appends a span, and returns the new count.  A certain span replaces the uncertain ones that it overlaps.  A span
- * that overlaps an earlier certain one is dropped. */
+ * that overlaps an earlier certain one is dropped.  Ordinary words give way to a doubt that overlaps them, because
+ * the two would otherwise go or stay together. */
 static uint32_t put_span(struct redact_span *spans, uint32_t count, struct redact_span span)
 {
     while (span.certain && count > 0 && !spans[count - 1].certain &&
            spans[count - 1].end > span.begin)
         count--;
     if (count > 0 && spans[count - 1].end > span.begin) {
-        if (spans[count - 1].certain || spans[count - 1].end >= span.end)
+        const struct redact_span *last = &spans[count - 1];
+        bool is_word = span.rule == REDACT_BY_AS_WORD, was_word = last->rule == REDACT_BY_AS_WORD;
+        if (last->certain || last->end >= span.end || (is_word && !was_word))
             return count;
-        span.begin = spans[--count].begin; /* merge overlapping uncertain spans */
+        if (is_word == was_word)
+            span.begin = last->begin; /* merge overlapping uncertain spans */
+        count--;
     }
     spans[count] = span;
     return count + 1;

@@ -19,6 +19,7 @@ enum {
     REDACT_PHONE_MIN = 7,
     REDACT_DIGITS_MIN = 10
 };
+#define REDACT_OLD_PROGRAM_MARK "[PROGRAMME]" /* in the texts and journals of 0.8 and earlier */
 
 enum redact_kind {
 #define REDACT_KIND(symbol, name, placeholder) REDACT_##symbol,
@@ -85,11 +86,12 @@ struct redact_text {
 };
 
 struct redact_entry {
-    uint8_t kind;   /* enum redact_kind */
-    uint8_t count;  /* of words */
-    bool part;      /* one part of a longer name: alone it may mean someone else */
-    bool digits;    /* a phone: the one word holds its digits */
-    uint16_t small; /* a bit for each word that is a title or a particle */
+    uint8_t kind;          /* enum redact_kind */
+    uint8_t count;         /* of words */
+    bool part;             /* one part of a longer name: alone it may mean someone else */
+    bool digits;           /* a phone: the one word holds its digits */
+    uint16_t small;        /* a bit for each word that is a title or a particle */
+    uint16_t after_period; /* a bit for each word that follows an abbreviation */
     struct redact_word words[REDACT_WORDS];
 };
 struct redact_dictionary {

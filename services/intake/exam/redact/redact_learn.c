@@ -70,6 +70,8 @@ static bool add_words(struct redact_dictionary *dictionary, enum redact_kind kin
         if (tokens[i].kind != REDACT_LETTERS)
             continue;
         entry->small |= (uint16_t)(is_small(&tokens[i].word) << entry->count);
+        if (i > 0 && tokens[i - 1].stop && tokens[i].gap == REDACT_GAP_SPACE)
+            entry->after_period |= (uint16_t)(1 << entry->count);
         entry->words[entry->count++] = tokens[i].word;
     }
     if (entry->count == 0 || repeats_earlier_entry(dictionary, entry))

@@ -38,6 +38,11 @@ struct passage reading_match(const struct reading *in, uint32_t index, const cha
 
 bool reading_opens(const struct reading *in, uint32_t index);   /* starts a sentence */
 bool reading_goes_on(const struct reading *in, uint32_t index); /* continues a clause */
+/* Whether a period ends a sentence before this word.  Unlike reading_opens(), it says no when in doubt, so that a name
+ * stays whole. */
+bool reading_follows_full_stop(const struct reading *in, uint32_t index);
+/* Whether this letter is a word, as in "I would", and no initial. */
+bool reading_is_one_letter_word(const struct reading *in, uint32_t index);
 bool reading_is_found(const struct reading *in, uint32_t index);
 /* Whether the words before it announce a person: "my supervisor", "Dr.", "call me". */
 bool reading_is_introduced(const struct reading *in, uint32_t index);

@@ -109,6 +109,28 @@ bool reading_goes_on(const struct reading *in, uint32_t index)
     return reading_at(in, index)->gap < REDACT_GAP_HARD && !reading_opens(in, index);
 }
 
+bool reading_is_one_letter_word(const struct reading *in, uint32_t index)
+{
+    return reading_is(in, index, "i|a|y|o") && !reading_at(in, index)->stop &&
+           (reading_goes_on(in, index + 1) || reading_at(in, index + 1)->sign == '?');
+}
+
+bool reading_follows_full_stop(const struct reading *in, uint32_t index)
+{
+    enum { PHONE_GROUP = 3 };
+    const struct redact_token *token = reading_at(in, index), *before = reading_at(in, index - 1);
+    if (!before->stop && token->sign != '.' && !(token->sign == ')' && token->opens))
+        return false;
+    if (token->gap == REDACT_GAP_TIGHT) /* "home.Visiting", but not "avery.q" or "B.S.F.C" */
+        return token->capital && !before->capital;
+    if (before->kind == REDACT_DIGITS)
+        return before->word.length != PHONE_GROUP;
+    if (before->word.length == 1 && before->sign != '\'')
+        return reading_is_one_letter_word(in, index);
+    return !reading_is(in, index - 1,
+                       "TITLE|SHORTENED|assn|assoc|ave|co|corp|ctr|dept|hosp|inc|inst|jr|univ");
+}
+
 static bool speaks_of_self(const struct reading *in, uint32_t index)
 {
     uint32_t at = index;

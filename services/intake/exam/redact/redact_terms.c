@@ -4,6 +4,8 @@
  * supervisor". */
 #include "redact_fold.h"
 
+#include "redact_reading.h"
+
 #include <glib.h>
 #include <string.h>
 
@@ -13,10 +15,13 @@ static const char *const shipped[] = {
 #undef REDACT_TERMS
 };
 
-static bool stands_at(const struct redact_tokens *term, const struct redact_token *here)
+static bool stands_at(const struct redact_tokens *term, const struct redact_tokens *answer,
+                      uint32_t at)
 {
+    const struct reading in = {.text = &(struct redact_text){answer->tokens, answer->count}};
     for (uint32_t i = 0; i < term->count; i++) {
-        if (!redact_is_same(&term->tokens[i].word, &here[i].word))
+        if (!redact_is_same(&term->tokens[i].word, &answer->tokens[at + i].word) ||
+            (i > 0 && !term->tokens[i - 1].stop && reading_follows_full_stop(&in, at + i)))
             return false;
     }
     return true;
@@ -28,7 +33,7 @@ static void mark_term(const char *text, struct redact_tokens *answer)
     redact_cut(wf_bytes_of(text), &term);
     for (uint32_t at = 0; term.count && at + term.count <= answer->count; at++) {
         struct redact_token *here = &answer->tokens[at];
-        if (here->word.letters[0] != term.tokens->word.letters[0] || !stands_at(&term, here))
+        if (here->word.letters[0] != term.tokens->word.letters[0] || !stands_at(&term, answer, at))
             continue;
         for (uint32_t i = 0; i < term.count; i++)
             here[i].term_words = MAX(here[i].term_words, term.count);
