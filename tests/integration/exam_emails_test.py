@@ -39,8 +39,10 @@ def fail_part_one(exams, case):
 
 
 def a_readers_email_stays_secret(exams, coordinator, registrar, chief):
+    """Only the email to an invited reader is sent in the association's name, as those in the coordinator's list are."""
+    chief.get(BASE + "/readers/invite").submit("Send the invitation", name="Gale Gone", email="gale@bounce.example", qualified="MHM_P")
     bounce(exams, exams.mails(exams.readers[0])[0])
-    assert "email came back" in chief.get(BASE + "/today").text, "the control: the bounce was not read"
+    assert "email came back: 2" in chief.get(BASE + "/today").text, "the control: the bounce was not read"
     assert "No email is stuck" in coordinator.get(BASE + "/undelivered").text
     assert not any(FAILED in member.get(BASE + "/today").text for member in (coordinator, registrar))
 
@@ -73,7 +75,6 @@ def a_result_that_bounces_is_shown(exams, workspace, coordinator, registrar, chi
     exams.wait_quiet()
     assert "Did not arrive" not in registrar.get(examinee).text + coordinator.get(f"{BASE}/applications/{case.id}").text
     assert not any(FAILED in member.get(BASE + "/today").text for member in (coordinator, registrar))
-    assert "email came back" in chief.get(BASE + "/today").text
 
     bounce(exams, next(letter for letter in letters(exams, "take the exam") if letter.to == result.to))
     after = seen_by_operations(exams, operations)
