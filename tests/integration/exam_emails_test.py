@@ -143,6 +143,8 @@ def a_failed_retake_stays_failed(exams, registrar):
     registrar.get(f"{BASE}/examinees/{case.id}").follow("Correct its part one").submit("Correct the score", correct="55", reason="Misread")
     assert passed(first) == ["1 of 1"] * 3, passed(first)
     assert passed(second) == ["0 of 1", "0 of 1"], passed(second)
+    sitting = registrar.get(f"{BASE}/sittings/{second}").text
+    assert "Not passed: 1" in sitting and "Passed: 1" not in sitting, sitting
 
 
 def main():

@@ -129,6 +129,22 @@ START_TEST(spec_3_4_severity_of_an_incomplete_table)
 }
 END_TEST
 
+/* Reader 0 agrees with reader 1 on five papers, and is 2 above reader 2 on one.  The fit leaves no residual at all. */
+START_TEST(one_paper_with_a_strict_partner_could_be_chance)
+{
+    struct stats_observation observations[12];
+    struct stats_severity severity[3];
+    for (uint32_t paper = 0; paper < 6; paper++) {
+        observations[2 * paper] = (struct stats_observation){paper, 0, 10};
+        observations[2 * paper + 1] =
+            (struct stats_observation){paper, paper < 5 ? 1 : 2, paper < 5 ? 10 : 8};
+    }
+    stats_severity(observations, 12, 6, 3, severity);
+    ck_assert_double_eq_tol(severity[0].gap, 1. / 3, 1e-9);
+    ck_assert_double_eq_tol(severity[0].chance, 2.5706 / 3, 1e-3);
+}
+END_TEST
+
 /* Reader 0 is 1, 2, and 6 points above reader 1.  The paired t test gives 4.3027 * sqrt(7 / 3) for chance. */
 START_TEST(gaps_between_partners_by_hand)
 {

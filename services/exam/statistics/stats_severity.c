@@ -74,20 +74,31 @@ static double residual_deviation(const struct fit *fit)
     return free_count > 0 ? sqrt(sum / free_count) : NAN;
 }
 
-/* A score is half the gap away from its pair's mean, and a gap has twice the variance of a score. */
+static double t_95(double freedom)
+{
+    return freedom >= 1 ? sqrt(stats_f_quantile(.95, 1, freedom)) : NAN;
+}
+
+/* A score is half the gap away from its pair's mean, and a gap has twice the variance of a score.  The fit explains away
+ * a strict partner, but the gap includes them, so the spread of the reader's own gaps counts if it is the wider one. */
 static void add_gaps(const struct fit *fit, double deviation, struct stats_severity *result)
 {
-    g_autofree double *means = g_new0(double, fit->exams);
+    g_autofree double *means = g_new0(double, fit->exams), *squares = g_new0(double, fit->readers);
     const struct stats_observation *end = fit->observations + fit->count;
-    double t_95 = isnan(deviation) ? NAN : sqrt(stats_f_quantile(.95, 1, freedom_of(fit)));
+    double pooled = t_95(freedom_of(fit)) * deviation * sqrt(2);
     for (const struct stats_observation *seen = fit->observations; seen < end; seen++)
         means[seen->exam] += seen->score / fit->exam_n[seen->exam];
-    for (const struct stats_observation *seen = fit->observations; seen < end; seen++)
-        result[seen->reader].gap += 2 * (seen->score - means[seen->exam]);
+    for (const struct stats_observation *seen = fit->observations; seen < end; seen++) {
+        double gap = 2 * (seen->score - means[seen->exam]);
+        result[seen->reader].gap += gap;
+        squares[seen->reader] += gap * gap;
+    }
     for (uint32_t i = 0; i < fit->readers; i++) {
-        double n = fit->reader_n[i];
-        result[i].gap = n > 0 ? result[i].gap / n : NAN;
-        result[i].chance = n > 0 ? t_95 * deviation * sqrt(2 / n) : NAN;
+        double n = fit->reader_n[i], mean = n > 0 ? result[i].gap / n : NAN;
+        double own =
+            n > 1 ? t_95(n - 1) * sqrt(fmax(0, squares[i] - n * mean * mean) / (n - 1)) : NAN;
+        result[i].gap = mean;
+        result[i].chance = n > 0 ? fmax(pooled, own) / sqrt(n) : NAN;
     }
 }
 

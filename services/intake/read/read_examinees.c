@@ -204,12 +204,25 @@ static const struct view {
     {WF_VIEW_EXAMINEES_WAITING, picks_waiting}, {WF_VIEW_EXAMINEES_ATTEMPTS, picks_finished},
     {WF_VIEW_EXAMINEES_ONE, picks_one},         {WF_VIEW_EXAMINEES_FOUND, picks_found}};
 
+/* A sitting and the report count a failed retake as failed, although an earlier attempt has passed since. */
+static struct row row_for_view(const struct listing *listing, const struct row *row)
+{
+    struct row shown = *row;
+    bool (*picks)(const struct listing *, const struct row *) = listing->view->picks;
+    if (picks == picks_sat || picks == picks_sitting || picks == picks_finished)
+        shown.attempt = application_attempt_as_made(&row->attempt);
+    if (shown.attempt.parts != row->attempt.parts && strcmp(row->stage, "passed") == 0)
+        shown.stage = "not-passed";
+    return shown;
+}
+
 /* Adds the row if the view picks it.  The asker's own exams are left out, except from the report,
  * which names no one. */
-static void offer(struct listing *listing, struct row *row)
+static void offer(struct listing *listing, struct row *offered)
 {
     const struct intake *intake = listing->asked.intake;
-    row->place++;
+    offered->place++;
+    struct row shown = row_for_view(listing, offered), *row = &shown;
     if (!listing->view->picks(listing, row))
         return;
     if (listing->view->picks != picks_finished &&
@@ -294,10 +307,7 @@ static enum wf_audience audience_of(const struct listing *listing)
 
 static json_t *row_json(const struct listing *listing, const struct row *row)
 {
-    struct row as_shown = *row;
-    struct examinee_showing at = {audience_of(listing), listing->asked.intake, &as_shown};
-    if (at.audience == TO_EXAM_REPORT)
-        as_shown.attempt = application_attempt_as_made(&row->attempt);
+    struct examinee_showing at = {audience_of(listing), listing->asked.intake, row};
     json_t *shown = attempt_view(&at, 0);
     wf_show_f *const more[] = {examinee_view, current_view, earlier_view, open_view, failed_view};
     for (size_t i = 0; i < G_N_ELEMENTS(more); i++) {

@@ -65,10 +65,11 @@ static json_t *rubric_model(struct page *page, const json_t *rubric, const json_
     json_t *forms = page_keep(page, json_array()), *readers = page_keep(page, json_array());
     const json_t *counted = json_object_get(rubric, "readers"), *is_used = NULL;
     int64_t widest = wf_number_in(rubric, "widest");
-    const char *form = NULL;
+    const char *form = NULL, *form_ids = "";
     json_object_foreach(json_object_get(rubric, "forms"), form, is_used)
     {
         (void)json_array_append(forms, (json_t *)papers_ask_form(page, form));
+        form_ids = page_join(page, form_ids, ", ", form);
     }
     FOR_EACH_IN (reader, counted) {
         const char *name = wf_text_in(names, wf_text_in(reader, "reader"));
@@ -76,8 +77,9 @@ static json_t *rubric_model(struct page *page, const json_t *rubric, const json_
             wf_append(readers, reader_model(page, reader, name, widest));
     }
     const char *title = titles_of(page, forms, NULL);
-    return json_pack("{s:s s:s s:s s:o s:O s:b}", "exam", title[0] ? title : TEXT_AGREEMENT_GONE,
-                     "counted", wf_number(wf_number_in(rubric, "papers")), "widest",
+    return json_pack("{s:s s:s s:s s:s s:o s:O s:b}", "form_ids", form_ids, "exam",
+                     title[0] ? title : TEXT_AGREEMENT_GONE, "counted",
+                     wf_number(wf_number_in(rubric, "papers")), "widest",
                      points_of(page, 2 * widest), "criteria", criteria_model(page, rubric, forms),
                      "readers", staff_sorted(page, readers, "name"), "has_others",
                      json_array_size(readers) < json_array_size(counted));
