@@ -192,6 +192,7 @@ def a_reader_gets_a_copy_that_names_no_paper(exams, robin, one):
     for copy in before:
         assert all(word in copy for word in (invited.name, invited.address, "Zenobia Quillwort", "Kept Clinic", "no copy says which")), copy
         assert one.name not in copy and "Endorsement Coordinator" not in copy, copy
+    assert "no end date" in before[0] and "2199" not in before[0], before[0]
     assert record() == logged, (record(), logged)
     assert not [row for row in before[0].split("<dt>")[1:] if row[0].islower()], before[0]
     random_names = [row["reader"] for row in exams.doors.ctl("exam", "workload")]

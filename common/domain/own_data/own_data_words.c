@@ -4,6 +4,7 @@
 #include "wf_own_data.h"
 
 #include "own_data_kinds.h"
+#include "wf_fields.h"
 #include "wf_format_text.h"
 #include "wf_labels.h"
 #include "wf_locale.h"
@@ -58,7 +59,11 @@ static void format_string(const json_t *data, const char *member, const char *te
     wf_date date = WF_NO_DATE;
     size_t from = out->len;
     const char *group = label_of(member).group, *words = group ? wf_label(group, text, NULL) : NULL;
-    if (g_str_has_suffix(member, "On") && wf_date_parse(text, &date))
+    bool is_day = g_str_has_suffix(member, "On") && wf_date_parse(text, &date);
+    /* A reader's qualification must have a last day, so one without an end has the last that we can store. */
+    if (is_day && date == wf_time_to_utc_date(WF_LAST_MS))
+        g_string_append(out, TEXT_NO_END);
+    else if (is_day)
         g_string_append(out, wf_day(wf_text_in(data, "locale"), date));
     else if (strcmp(member, "region") == 0 && strchr(text, '-'))
         g_string_append(out, strchr(text, '-') + 1); /* The country has a line of its own. */

@@ -1,7 +1,8 @@
 /* Three pages of someone who is signed in at /my/<association>: apply_home() lists their applications and
  * endorsements, apply_details() changes their name, residence, and email address, and apply_begin() starts an
- * application.  A newcomer has no record in intake (visit->person is NULL) until they start their first application,
- * or say that one with their address is theirs.  If a portal keeps the record ("is_portals"), the name and the address cannot be changed here. */
+ * application.  For a newcomer, visit->person is NULL until they start their first application, or say that a record
+ * with their address is theirs.  If a portal keeps the record ("is_portals"), the name and the address cannot be
+ * changed here. */
 #include "apply_trainings.h"
 
 #include "page_mail.h"
